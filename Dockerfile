@@ -27,8 +27,8 @@ LABEL org.opencontainers.image.title="DockerMod" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
 
-RUN { timeout 120 apt-get -q -o Acquire::Retries=0 update && apt-get -q install -y --no-install-recommends zstd sqlite3; } || \
-    echo "The base image cannot install zstd and sqlite3, so moves will have a longer downtime, and backups cannot copy an open SQLite file." >&2; \
+RUN { timeout 120 apt-get -q -o Acquire::Retries=0 update && apt-get -q install -y --no-install-recommends zstd sqlite3 restic ca-certificates openssh-client; } || \
+    echo "The base image cannot install zstd, sqlite3 and restic, so moves have a longer downtime, backups cannot copy an open SQLite file, and the nightly backup cannot run." >&2; \
     rm -rf /var/lib/apt/lists/*
 
 # Debian does not use the number 5701. Other users must not enter the directory of the socket, nor a volume mounted there.

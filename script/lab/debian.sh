@@ -3,7 +3,8 @@
 # process 1, an address on the lab's network, and a name server. debootstrap makes the common files once for all labs. An
 # overlay holds the changes of each host, and disappears with it.
 
-DEBIAN_PACKAGES=systemd,systemd-sysv,dbus,iproute2,iptables,zstd,procps,ca-certificates,curl,adduser,openssh-client,openssh-server,docker.io,dnsmasq-base
+# The hosts reach no mirror, so they have what the package recommends.
+DEBIAN_PACKAGES=systemd,systemd-sysv,dbus,iproute2,iptables,zstd,sqlite3,restic,procps,ca-certificates,curl,adduser,openssh-client,openssh-server,docker.io,dnsmasq-base
 DEBIAN_BOOT_SECONDS=60
 DEBIAN_BASES=/var/cache/dockermod-lab
 # Java's cache from an installed package. It fits on every host with the same package, and takes a minute to make.

@@ -72,7 +72,7 @@ load_images() {
 
 # A Debian 12 almost as small as debian:12-slim, from the common files of the Debian hosts.
 load_base_image() {
-  local base except=(share cache lib/apt lib/dpkg lib/systemd 'bin/docker*' 'bin/containerd*' bin/ctr sbin/dockerd sbin/runc sbin/dnet)
+  local base except=(share cache lib/apt lib/dpkg lib/systemd 'bin/docker*' 'bin/containerd*' bin/ctr bin/restic sbin/dockerd sbin/runc sbin/dnet)
   need_debootstrap
   base=$(debian_base) || exit 1
   tar -C "$base" "${except[@]/#/--exclude=./usr/}" --exclude=./var/cache --exclude=./var/lib --exclude=./proc --exclude=./sys \

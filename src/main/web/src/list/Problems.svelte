@@ -23,7 +23,7 @@
     if (project) {
       return addressOf({ name: project, host: dockerInstance, owner: node.me?.role === 'user' ? undefined : owner });
     }
-    if (kind.startsWith('backup-')) {
+    if (kind.startsWith('backup-') || kind === 'restore-failed') {
       return '/ui/projects';
     }
     return containerId ? screenOf({ containerId, name, dockerInstance }) : `/ui/nodes/${dockerInstance}`;

@@ -39,6 +39,7 @@ const NAMED: Record<string, string> = {
   'POST /cluster/domains/{name}/renew': 'domains renew',
   'POST /cluster/me/renew': 'token renew',
   'POST /cluster/certificates': 'certificate issue',
+  'DELETE /cluster/backups/copy': 'backup remove-copy',
   'POST /cluster/rebalance': 'rebalance',
   'POST /cluster/webhook/test': 'webhook test',
   'POST /auth': 'registry login',

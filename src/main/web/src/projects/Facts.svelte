@@ -12,7 +12,7 @@
 
   let { project, onopen }: { project: Overview; onopen: (dialog: 'backup' | 'restore') => void } = $props();
 
-  const { completed, failed, error } = $derived(project.backup ?? {});
+  const { completed, failed, error, restore } = $derived(project.backup ?? {});
 </script>
 
 <div class="facts">
@@ -27,6 +27,9 @@
       {:else if !project.owner}
         <p class="soft">The cluster knows of no complete backup.</p>
       {/if}
+      {#if restore?.failed}<Warning tone="bad" text="The last try of a restore failed {ago(Date.parse(restore.failed), clock.now)}.">{restore.error}</Warning>{/if}
+      {#if restore?.worked}<p>A restore last worked {ago(Date.parse(restore.worked), clock.now)} <span class="soft">· {exact(restore.worked)}</span></p>{/if}
+      {#if restore?.untried}<p class="soft">{restore.untried}</p>{/if}
       {#if node.may('administer')}
         <div class="bar">
           {#if project.members.length > 0}<button onclick={() => onopen('backup')}><Archive /> Back up now</button>{/if}

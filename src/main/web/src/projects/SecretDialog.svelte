@@ -55,5 +55,5 @@
   <Field title="Or a file" hint="up to 500 kB">
     {#snippet children(control)}<input {...control} type="file" bind:files />{/snippet}
   </Field>
-  <p class="soft">Containers get it with the next deploy. No backup has it, so keep it in your password manager, too.</p>
+  <p class="soft">Containers get it with the next deploy. Only the nightly backup of the cluster has it, and a project’s archive does not.</p>
 </FormDialog>

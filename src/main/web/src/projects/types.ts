@@ -35,6 +35,7 @@ export interface Backup {
   completed?: string;
   failed?: string;
   error?: string;
+  restore?: { worked?: string; failed?: string; error?: string; untried?: string };
 }
 
 export interface Deployed {

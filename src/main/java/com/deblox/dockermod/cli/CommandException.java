@@ -41,6 +41,11 @@ public final class CommandException extends RuntimeException {
 		return this.httpStatus == 404 || this.httpStatus == 405;
 	}
 
+	/** Whether the node says that it cannot do such a thing at all. */
+	public boolean isUnsupported() {
+		return this.httpStatus == 501;
+	}
+
 	@Override
 	public String getMessage() {
 		return String.valueOf(super.getMessage());

@@ -12,6 +12,7 @@ import com.deblox.dockermod.cli.access.LogoutCommand;
 import com.deblox.dockermod.cli.access.RegistryCommand;
 import com.deblox.dockermod.cli.access.ShareCommand;
 import com.deblox.dockermod.cli.access.TokenCommand;
+import com.deblox.dockermod.cli.backups.BackupsCommand;
 import com.deblox.dockermod.cli.containers.BackupCommand;
 import com.deblox.dockermod.cli.containers.DomainsCommand;
 import com.deblox.dockermod.cli.containers.EventsCommand;
@@ -55,6 +56,7 @@ final class Subcommands {
 					new Entry("update", "Replace containers, with a newer image or other settings", UpdateCommand::new),
 					new Entry("move", "Move a project, a container or a volume to another node", MoveCommand::new),
 					new Entry("backup", "Write volumes and folders to a tar archive", BackupCommand::new),
+					new Entry("backups", "Set up, run and list the nightly backups", BackupsCommand::new),
 					new Entry("restore", "Create the volumes of a backup", RestoreCommand::new),
 					new Entry("failover", "List the containers that fail over to another host", FailoverCommand::new))),
 			new Group("Nodes", List.of(new Entry("nodes", "List the nodes", NodesCommand::new),
@@ -66,7 +68,7 @@ final class Subcommands {
 							NodeStateCommand::unregister),
 					new Entry("register", "Take a node back into use", NodeStateCommand::register),
 					new Entry("ingress", "Choose the hosts that serve the domains", IngressCommand::new),
-					new Entry("cluster", "Create, join or leave a cluster", ClusterCommand::new),
+					new Entry("cluster", "Create, join, leave or restore a cluster", ClusterCommand::new),
 					new Entry("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new))),
 			new Group("Access",
 					List.of(new Entry("context", "Connect the docker command to the cluster", ContextCommand::new),

@@ -62,6 +62,7 @@ class DocsLabTests extends LabTests {
 
 	@AfterEach
 	void clean() {
+		node1.send("POST", "/cluster/backups/nightly?expected=false");
 		removeContainers();
 		lab.docker("node1", "network", "prune", "-f");
 		lab.docker("node1", "volume", "prune", "-af");

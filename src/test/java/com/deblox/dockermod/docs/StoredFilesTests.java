@@ -35,13 +35,14 @@ class StoredFilesTests {
 	}
 
 	@Test
-	void backupSectionNamesEachStoredFile() throws IOException {
+	void pageNamesEachStoredFile() throws IOException {
 		List<String> stored = new ArrayList<>();
 		sources.forEach((file, source) -> stored.addAll(storedBy(file, source)));
 		assertThat(stored).as("one file of each kind").contains("leases", "revoked-tokens", "restarts.key", "secret");
-		List<String> named = find("(?m)^\\| (`[^|]+)", backupSection()).flatMap((cell) -> find("`([^`/]+)/?`", cell))
+		List<String> named = find("(?m)^\\| (`[^|]+)", Files.readString(Path.of("docs/stored-files.md")))
+			.flatMap((cell) -> find("`([^`/]+)/?`", cell))
 			.toList();
-		assertThat(named).as("the table of files in docs/operate.md").containsAll(stored);
+		assertThat(named).as("the table of files in docs/stored-files.md").containsAll(stored);
 	}
 
 	@Test
@@ -79,7 +80,7 @@ class StoredFilesTests {
 		}
 		Stream<String> plain = firstArguments("\\.(?:inCache|inState)", source);
 		Stream<String> sealed = find("DurableMaps (\\w+)", source)
-			.flatMap((maps) -> firstArguments(maps + "\\s*\\.(?:open|file)", source))
+			.flatMap((maps) -> firstArguments(maps + "\\s*\\.(?:open|openBackedUp|file)", source))
 			.flatMap((name) -> Stream.of(name, name + ".key"));
 		return Stream.concat(plain, sealed).toList();
 	}
@@ -102,11 +103,6 @@ class StoredFilesTests {
 			.map(Map.Entry::getValue)
 			.findFirst()
 			.orElse("");
-	}
-
-	private static String backupSection() throws IOException {
-		String page = Files.readString(Path.of("docs/operate.md"));
-		return find("(?s)\n## What a node stores\n(.*?)(?:\n## |\\z)", page).findFirst().orElseThrow();
 	}
 
 	private static Stream<String> find(String regex, String text) {

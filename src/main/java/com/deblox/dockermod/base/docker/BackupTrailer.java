@@ -62,6 +62,12 @@ public final class BackupTrailer {
 	/** The field of a manifest whose host has left out no file on its own. */
 	public static final String ALL_FILES = "allFiles";
 
+	/** In place of a service, leaves all out of a copy that cannot run in isolation. */
+	public static final String SKIP_AS_NEEDED = "*";
+
+	/** Begins the warning of a restore that names these services. */
+	public static final String NOT_TRIED = "Not tried: ";
+
 	/** The size of a block of a tar archive. */
 	public static final int BLOCK = 512;
 

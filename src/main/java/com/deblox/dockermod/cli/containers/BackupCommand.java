@@ -141,7 +141,10 @@ public final class BackupCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE,
 					"--all writes an archive for each project: name only a folder, as in 'dockermod backup --all -o /backups'");
 		}
-		return new BackupSeries(this.parent, this::withMode, Path.of(this.output)).run(this.dryRun);
+		return new BackupSeries(this.parent, this::withMode,
+				new BackupSeries.Folder(Path.of(this.output), this.parent.environment().clock()))
+			.run(this.dryRun)
+			.status();
 	}
 
 	private void backUp() {

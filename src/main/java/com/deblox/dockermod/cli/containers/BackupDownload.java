@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.containers;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param order its body
  * @param name names the subject in messages
  */
-record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order, String name) {
+public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order, String name) {
 
 	/** A node sends nothing while it searches a large sparse file for its data. */
 	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
@@ -54,6 +55,19 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 		}
 		catch (IOException ex) {
 			throw reported(unwritable(target, ex));
+		}
+		return confirmed(archive);
+	}
+
+	/** Sends the archive to a store, and reports it only when the store has it. */
+	public Archive to(Store store) {
+		Archive archive;
+		try (store) {
+			archive = copyTo(store.open(), null, "it does not count");
+			store.commit(archive);
+		}
+		catch (IOException ex) {
+			throw reported(new CommandException(ExitStatus.FAILED, String.valueOf(ex.getMessage()), ex));
 		}
 		return confirmed(archive);
 	}
@@ -140,12 +154,21 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 		}
 	}
 
+	/** Takes one archive, which counts only after its commit. Users see its errors. */
+	public interface Store extends Closeable {
+
+		OutputStream open() throws IOException;
+
+		void commit(Archive archive) throws IOException;
+
+	}
+
 	/**
 	 * A stored archive.
 	 *
 	 * @param errors the data that it lacks
 	 */
-	record Archive(JsonNode manifest, long size, List<String> errors) {
+	public record Archive(JsonNode manifest, long size, List<String> errors) {
 	}
 
 }

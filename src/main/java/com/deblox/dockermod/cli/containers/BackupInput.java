@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * it is read. An older node would not do that. It remembers a failure, which the HTTP
  * client would report only as a broken connection.
  */
-final class BackupInput extends FilterInputStream {
+public final class BackupInput extends FilterInputStream {
 
 	private final Path file;
 
@@ -37,7 +37,7 @@ final class BackupInput extends FilterInputStream {
 	}
 
 	/** Opens a backup, and turns a failure to read it into that of the command. */
-	static <T> T read(Path file, CliEnvironment environment, Reader<T> reader) {
+	public static <T> T read(Path file, CliEnvironment environment, Reader<T> reader) {
 		if (isStandardInput(file) && environment.terminal()) {
 			throw new CommandException(ExitStatus.USAGE,
 					"Standard input is a terminal: name the file of the backup, or redirect the input");
@@ -51,6 +51,16 @@ final class BackupInput extends FilterInputStream {
 					(isStandardInput(file) ? "Standard input" : file) + " cannot be read (" + TextFormat.reason(ex)
 							+ "): name a file that 'dockermod backup' has written",
 					ex);
+		}
+	}
+
+	/** Reads a backup from a stream whose errors are written for users, and closes it. */
+	public static <T> T read(InputStream archive, Reader<T> reader) {
+		try (BackupInput input = new BackupInput(Path.of(""), archive)) {
+			return input.use(reader);
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, String.valueOf(ex.getMessage()), ex);
 		}
 	}
 
@@ -87,7 +97,7 @@ final class BackupInput extends FilterInputStream {
 	}
 
 	/** Reads a backup to its end. */
-	static JsonNode manifestOf(CheckedBackup archive) throws IOException {
+	public static JsonNode manifestOf(CheckedBackup archive) throws IOException {
 		JsonNode manifest = archive.readManifest();
 		if (manifest == null || !BackupTrailer.hasKnownFormat(manifest)) {
 			throw new CommandException(ExitStatus.FAILED, "The archive does not end with the manifest of a backup: "
@@ -116,7 +126,7 @@ final class BackupInput extends FilterInputStream {
 	}
 
 	/** What a command does with a backup. */
-	interface Reader<T> {
+	public interface Reader<T> {
 
 		T read(CheckedBackup archive) throws IOException;
 

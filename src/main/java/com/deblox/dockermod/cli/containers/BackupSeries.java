@@ -3,10 +3,12 @@ package com.deblox.dockermod.cli.containers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -23,16 +25,11 @@ import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.Table;
 import com.deblox.dockermod.cli.output.TextFormat;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
-import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
- * {@code dockermod backup --all}: saves each project, and the data outside projects, and
- * goes on after a failure.
+ * Saves each project, and the data outside projects, and goes on after a failure.
  */
-final class BackupSeries {
+public final class BackupSeries {
 
 	private static final String COMPLETE = "complete";
 
@@ -42,96 +39,68 @@ final class BackupSeries {
 
 	private final UnaryOperator<DockerPath> withMode;
 
-	private final Path folder;
+	private final Destination destination;
 
 	/** The volumes in the complete archives so far, each after its host. */
 	private final Set<String> saved = new HashSet<>();
 
-	private final Set<Path> files = new HashSet<>();
+	private final Map<ArchiveSubject, String> results = new LinkedHashMap<>();
 
 	private final Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 
-	BackupSeries(DockerModCommand command, UnaryOperator<DockerPath> withMode, Path folder) {
+	public BackupSeries(DockerModCommand command, UnaryOperator<DockerPath> withMode, Destination destination) {
 		this.command = command;
 		this.withMode = withMode;
-		this.folder = folder;
+		this.destination = destination;
 	}
 
-	/** Returns the exit status. */
-	int run(boolean dryRun) {
+	/** Ends with a table. */
+	public Result run(boolean dryRun) {
 		JsonNode list = this.command.node()
 			.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
 					"cannot list what to back up: upgrade it first");
-		DryRun.checkCreatable(this.folder);
-		List<String> results = new ArrayList<>();
-		for (JsonNode subject : list.path("subjects")) {
+		for (ArchiveSubject subject : ArchiveSubject.allOf(list.path("subjects"))) {
 			// the backup of a volume has all volumes of its containers
-			if (!this.saved.contains(text(subject, "from") + "/" + text(subject, "name"))
-					|| !text(subject, "kind").equals("volume")) {
-				results.add(save(subject, dryRun));
+			if (!this.saved.contains(subject.from() + "/" + subject.name()) || !subject.kind().equals("volume")) {
+				this.results.put(subject, save(subject, dryRun));
 			}
 		}
 		List<String> errors = CliJson.texts(list, "errors");
 		errors.forEach((error) -> this.command.err().printNow("Error: " + error));
 		this.table.print(this.command.out());
-		long complete = results.stream().filter(COMPLETE::equals).count();
+		List<ArchiveSubject> all = List.copyOf(this.results.keySet());
+		List<ArchiveSubject> lacking = all.stream().filter((one) -> !COMPLETE.equals(this.results.get(one))).toList();
 		this.command.out()
-			.printNow(complete + " of " + results.size() + " backups " + (dryRun ? "would be" : "are") + " complete"
-					+ (errors.isEmpty() ? "." : ", and the list can lack some."));
-		return (errors.isEmpty() && complete == results.size()) ? ExitStatus.SUCCESS
-				: results.stream().allMatch(FAILED::equals) ? ExitStatus.FAILED : ExitStatus.PARTIAL;
+			.printNow((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
+					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
+		return new Result((errors.isEmpty() && lacking.isEmpty()) ? ExitStatus.SUCCESS
+				: this.results.values().stream().allMatch(FAILED::equals) ? ExitStatus.FAILED : ExitStatus.PARTIAL, all,
+				lacking, errors);
 	}
 
-	private String save(JsonNode subject, boolean dryRun) {
-		String kind = text(subject, "kind");
-		String owner = text(subject, "owner");
-		String from = text(subject, "from");
-		ObjectNode order = JsonNodeFactory.instance.objectNode().put(kind, text(subject, "name"));
-		if (kind.equals("project")) {
-			order.put("owner", owner);
-		}
-		if (!from.isEmpty()) {
-			order.put("from", from);
-		}
-		String name = (owner.isEmpty() ? "" : owner + "/") + text(subject, "name")
-				+ (from.isEmpty() ? "" : " on " + from);
-		Path file = fileOf(Stream.of(kind.equals("project") ? "" : kind, text(subject, "name"), owner, from));
+	private String save(ArchiveSubject subject, boolean dryRun) {
+		String name = subject.title();
+		String file = this.destination.fileOf(subject);
 		try {
-			BackupDownload.Archive archive = dryRun ? preview(order) : download(order, name, file);
+			BackupDownload.Archive archive = dryRun ? preview(subject.toOrder())
+					: this.destination.store(subject, new BackupDownload(this.command,
+							request(DockerPath.of("cluster", "backups")), subject.toOrder(), name), file);
 			archive.errors().forEach((error) -> this.command.err().printNow("Error: " + name + ": " + error));
 			String result = archive.errors().isEmpty() ? COMPLETE : "incomplete";
 			if (archive.errors().isEmpty()) {
 				archive.manifest()
 					.path("volumes")
-					.forEach((volume) -> this.saved.add(from + "/" + text(volume, "Name")));
+					.forEach((volume) -> this.saved.add(subject.from() + "/" + CliJson.text(volume, "Name")));
 			}
-			this.table.row(kind, name, result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()),
-					file.toString());
+			this.table.row(subject.kind(), name, result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()),
+					file);
 			return result;
 		}
 		catch (CommandException ex) {
 			this.command.err().printNow("Error: " + name + ": " + ex.getMessage());
-			this.table.row(kind, name, FAILED, Listing.NONE, Listing.NONE);
+			this.table.row(subject.kind(), name, FAILED, Listing.NONE, Listing.NONE);
 			return FAILED;
 		}
-	}
-
-	/** Two subjects can have names that differ only where a file's name cannot. */
-	private Path fileOf(Stream<String> parts) {
-		String name = parts.filter((part) -> !part.isEmpty()).collect(Collectors.joining("."));
-		Instant now = this.command.environment().clock().instant();
-		Path file = BackupDownload.fileIn(this.folder, name, now);
-		return this.files.add(file) ? file : BackupDownload.fileIn(this.folder, name + "." + UUID.randomUUID(), now);
-	}
-
-	private BackupDownload.Archive download(JsonNode order, String name, Path file) {
-		try {
-			Files.createDirectories(this.folder);
-		}
-		catch (IOException ex) {
-			throw BackupDownload.unwritable(file, ex);
-		}
-		return new BackupDownload(this.command, request(DockerPath.of("cluster", "backups")), order, name).toFile(file);
 	}
 
 	private BackupDownload.Archive preview(JsonNode order) {
@@ -142,6 +111,65 @@ final class BackupSeries {
 
 	private DockerPath request(DockerPath path) {
 		return this.withMode.apply(path).with("empty", true);
+	}
+
+	/** Where the archives go. */
+	public interface Destination {
+
+		String fileOf(ArchiveSubject subject);
+
+		BackupDownload.Archive store(ArchiveSubject subject, BackupDownload download, String file);
+
+	}
+
+	/**
+	 * The end of a series.
+	 *
+	 * @param lacking the subjects without a complete backup
+	 * @param errors why the list of subjects can lack some
+	 */
+	public record Result(int status, List<ArchiveSubject> subjects, List<ArchiveSubject> lacking, List<String> errors) {
+	}
+
+	/** The folder of {@code dockermod backup --all}. */
+	static final class Folder implements Destination {
+
+		private final Path path;
+
+		private final Clock clock;
+
+		private final Set<Path> files = new HashSet<>();
+
+		Folder(Path path, Clock clock) {
+			DryRun.checkCreatable(path);
+			this.path = path;
+			this.clock = clock;
+		}
+
+		/** Two subjects can have names that differ only where a file's name cannot. */
+		@Override
+		public String fileOf(ArchiveSubject subject) {
+			String name = Stream
+				.of(subject.isProject() ? "" : subject.kind(), subject.name(), subject.owner(), subject.from())
+				.filter((part) -> !part.isEmpty())
+				.collect(Collectors.joining("."));
+			Instant now = this.clock.instant();
+			Path file = BackupDownload.fileIn(this.path, name, now);
+			return (this.files.add(file) ? file : BackupDownload.fileIn(this.path, name + "." + UUID.randomUUID(), now))
+				.toString();
+		}
+
+		@Override
+		public BackupDownload.Archive store(ArchiveSubject subject, BackupDownload download, String file) {
+			try {
+				Files.createDirectories(this.path);
+			}
+			catch (IOException ex) {
+				throw BackupDownload.unwritable(Path.of(file), ex);
+			}
+			return download.toFile(Path.of(file));
+		}
+
 	}
 
 }

@@ -13,8 +13,10 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.RestoreSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -41,6 +43,9 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Parameters(index = "1", arity = "0..1", paramLabel = "NODE",
 			description = "The node for the volumes (default: the node that you are connected to, or the home of a project that starts)")
 	private @Nullable String node;
+
+	@Mixin
+	private RestoreSource source = new RestoreSource();
 
 	@Option(names = "--folders",
 			description = "Also write the folders of the backup, to their paths on the node's host")
@@ -89,9 +94,14 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 		this.start |= this.replace || this.undo;
 		JsonNode result = this.undo ? send(InputStream.nullInputStream())
-				: BackupInput.read(this.file, this.parent.environment(), this::send);
+				: this.source.read(this.file, this.parent, this::send);
 		new RestoreOutput(this.parent, result, this.dryRun, this.copy).print(this.start);
-		return statusOf(result);
+		int status = statusOf(result);
+		if (status == ExitStatus.SUCCESS && this.start && !this.dryRun && this.copy == null
+				&& this.services.isEmpty()) {
+			this.source.worked(this.parent);
+		}
+		return status;
 	}
 
 	private int statusOf(JsonNode result) {

@@ -17,11 +17,13 @@ import picocli.CommandLine.ScopeType;
  * {@code dockermod cluster}, with the subcommands {@code invite} and {@code leave}.
  */
 @Command(name = "cluster", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { ClusterCreateCommand.class, ClusterJoinCommand.class, ClusterAddressCommand.class },
+		subcommands = { ClusterCreateCommand.class, ClusterJoinCommand.class, ClusterAddressCommand.class,
+				ClusterRestoreCommand.class },
 		description = "Makes this host's node a member of a cluster. All members share one secret and one token.",
 		exitCodeList = { "0:success", "1:the command failed, and the message says what it changed", "2:wrong usage" },
-		footer = { "", "These commands change only this host, and need root. They never overwrite an existing "
-				+ "cluster. Without systemd, they tell you when to start the node." })
+		footer = { "",
+				"These commands need root, and only 'restore' changes other hosts. They never overwrite an existing "
+						+ "cluster. Without systemd, they tell you when to start the node." })
 public final class ClusterCommand implements Runnable {
 
 	@ParentCommand
@@ -41,6 +43,11 @@ public final class ClusterCommand implements Runnable {
 			description = "Prints an invitation: one line for the standard input of 'dockermod cluster join' on another "
 					+ "host. It contains the secret and the token, which give root access to every host of the cluster.")
 	int invite() {
+		this.parent.out().printNow(invitation().text());
+		return ExitStatus.SUCCESS;
+	}
+
+	Invitation invitation() {
 		ClusterFolder folder = folder();
 		folder.requireReadable();
 		if (!folder.isMember()) {
@@ -48,10 +55,8 @@ public final class ClusterCommand implements Runnable {
 					+ ": 'dockermod cluster create' makes this host the first of a cluster");
 		}
 		ClusterSettings settings = folder.settings();
-		Invitation invitation = new Invitation(settings.cluster(), settings.port(), settings.memberPort(),
-				folder.members(), folder.secret(), folder.token());
-		this.parent.out().printNow(invitation.text());
-		return ExitStatus.SUCCESS;
+		return new Invitation(settings.cluster(), settings.port(), settings.memberPort(), folder.members(),
+				folder.secret(), folder.token());
 	}
 
 	@Command(

@@ -109,6 +109,10 @@ final class ClusterFolder {
 		return new CommandException(ExitStatus.FAILED, message, cause);
 	}
 
+	Path path() {
+		return this.folder;
+	}
+
 	boolean isMember() {
 		return Files.exists(this.settings);
 	}

@@ -21,6 +21,12 @@ final class ClusterInterface {
 					+ "(192.168.1.0/24) of this host. With a name or a network, the node follows a change of the address")
 	private String value = "";
 
+	static ClusterInterface of(String value) {
+		ClusterInterface chosen = new ClusterInterface();
+		chosen.value = value;
+		return chosen;
+	}
+
 	HostAddress address() {
 		try {
 			HostAddress address = HostAddress.named(this.value, HostAddress.ofThisHost());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The systemd service of this host's node, if there is one.
  */
-final class NodeService {
+public final class NodeService {
 
 	static final String UNIT = "dockermod.service";
 
@@ -24,7 +24,7 @@ final class NodeService {
 
 	private final @Nullable Path systemctl;
 
-	NodeService(CliEnvironment environment) {
+	public NodeService(CliEnvironment environment) {
 		this.systemctl = environment.program("systemctl");
 	}
 
@@ -47,6 +47,23 @@ final class NodeService {
 					+ result.output().strip().lines().findFirst().orElse("systemctl printed no reason")
 					+ "): 'journalctl -u dockermod -n 30' shows why; 'dockermod cluster leave' undoes the changes");
 		}
+	}
+
+	/**
+	 * Enables and starts another unit of the package, or stops and disables it.
+	 * @return {@code false} if the package's service does not start in the folder
+	 */
+	public boolean switchUnit(Path folder, String unit, boolean on) {
+		if (!isStartedIn(new ClusterFolder(folder))) {
+			return false;
+		}
+		String verb = on ? "enable" : "disable";
+		Result result = run(verb, "--now", unit);
+		if (!result.success()) {
+			throw new CommandException(ExitStatus.FAILED, "systemd could not " + verb + " " + unit + " ("
+					+ result.output().strip() + "): fix that, and repeat the command as root");
+		}
+		return true;
 	}
 
 	private Result run(String... arguments) {

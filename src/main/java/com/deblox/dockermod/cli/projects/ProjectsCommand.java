@@ -55,7 +55,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 		// the options can also stand before the word
 		boolean printsJson = json || this.json;
 		Listing listing = (this.output.isSet() ? this.output : output).listing(printsJson, "Name",
-				List.of("Name", "Node", "Applied", "By", "Backup"));
+				List.of("Name", "Node", "Applied", "By", "Backup", "Restored"));
 		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "projects").with("all", 1));
 		if (printsJson) {
 			this.parent.out().printNow(CliJson.pretty(response));
@@ -66,7 +66,10 @@ public final class ProjectsCommand implements Callable<Integer> {
 			listing.row(text(project, "name"), text(project, "dockerInstance"),
 					TextFormat.ago(project.path("changed"), now), TextFormat.person(project.path("by")),
 					TextFormat.ago(project.at("/backup/completed"), now)
-							+ (project.at("/backup/failed").isString() ? " (failed since)" : ""));
+							+ (project.at("/backup/failed").isString() ? " (failed since)" : ""),
+					TextFormat.ago(project.at("/backup/restore/worked"), now)
+							+ (project.at("/backup/restore/failed").isString() ? " (failed since)"
+									: project.at("/backup/restore/untried").isString() ? " (not all tried)" : ""));
 		}
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;

@@ -50,7 +50,10 @@ public enum Capability {
 	SITE_OPTIONS,
 
 	/** It restores a project as a deploy, and rolls the data of such a deploy back. */
-	RESTORE_DEPLOYS;
+	RESTORE_DEPLOYS,
+
+	/** It tries a nightly backup, and removes the copy of a job that has died. */
+	BACKUP_TRIES;
 
 	static final Set<Capability> ALL = Set.of(values());
 

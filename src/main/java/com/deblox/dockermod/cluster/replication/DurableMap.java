@@ -4,9 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.membership.LocalCopy;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
@@ -119,6 +121,38 @@ public final class DurableMap<V extends DurableMap.Value> {
 		this.barrier.written(List.of(value.key()));
 		this.barrier.await();
 		return isOnDisk;
+	}
+
+	/** Returns the JSON of the values of some keys. Blocks. */
+	List<String> export(Predicate<String> keys) {
+		refresh();
+		return new TreeMap<>(this.texts).entrySet()
+			.stream()
+			.filter((entry) -> keys.test(entry.getKey()))
+			.map(Map.Entry::getValue)
+			.toList();
+	}
+
+	/**
+	 * Stores exported values, and waits until all nodes have them, or newer ones.
+	 * @return whether this node could read all of them, and has them on its disk
+	 */
+	boolean merge(List<String> exported) {
+		List<String> keys = exported.stream()
+			.flatMap((json) -> Stream.ofNullable(parse(json)))
+			.map(Value::key)
+			.toList();
+		exported.forEach((json) -> learn(json, false));
+		boolean isOnDisk;
+		synchronized (this) {
+			this.unsaved.addAll(keys);
+			isOnDisk = save();
+		}
+		restore();
+		this.map.reload(Set.copyOf(keys));
+		this.barrier.written(keys);
+		this.barrier.await();
+		return isOnDisk && keys.size() == exported.size();
 	}
 
 	/**

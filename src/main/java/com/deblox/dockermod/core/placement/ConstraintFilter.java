@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * daemon, and its labels.
  * <p>
  * Keys are case-insensitive, and an architecture can be amd64 or x86_64 alike.
+ *
+ * @param successors as in {@link HostSuccessors}
  */
-record ConstraintFilter(List<PlacementExpression> constraints) implements PlacementFilter {
+record ConstraintFilter(List<PlacementExpression> constraints,
+		Map<String, String> successors) implements PlacementFilter {
 
 	@Override
 	public String name() {
@@ -41,8 +44,14 @@ record ConstraintFilter(List<PlacementExpression> constraints) implements Placem
 		return key.equalsIgnoreCase("node") ? values.getFirst() : String.join(", ", values);
 	}
 
-	static boolean isMet(PlacementExpression constraint, Node node) {
-		return constraint.allows(values(node, constraint.key()));
+	/** A former name excludes no node, because one node can have them all. */
+	boolean isMet(PlacementExpression constraint, Node node) {
+		return constraint.allows(values(node, constraint.key()))
+				|| (constraint.key().equalsIgnoreCase("node") && !constraint.isNegated()
+						&& this.successors.entrySet()
+							.stream()
+							.anyMatch((former) -> former.getValue().equals(node.name().value())
+									&& constraint.allows(List.of(former.getKey()))));
 	}
 
 	private static List<String> values(Node node, String key) {

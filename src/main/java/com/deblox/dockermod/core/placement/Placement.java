@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.placement;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -64,6 +65,8 @@ public final class Placement implements MeterBinder {
 
 	private final PlacementMetrics metrics = new PlacementMetrics();
 
+	private volatile HostSuccessors successors = Map::of;
+
 	public Placement(Nodes nodes, Resolver resolver, FanOut fanOut, OperationDeadlines deadlines,
 			ContainerIndex containers, ResourceIndex resources, PlaceClaims claims, PlacementProperties properties) {
 		this(nodes, resolver, fanOut, deadlines, new LocalityFilter.Index(containers, resources, claims,
@@ -84,6 +87,10 @@ public final class Placement implements MeterBinder {
 		this.properties = properties;
 		this.spread = spread;
 		this.reservations = reservations;
+	}
+
+	void follow(HostSuccessors successors) {
+		this.successors = successors;
 	}
 
 	ComposeProjects projects() {
@@ -140,6 +147,7 @@ public final class Placement implements MeterBinder {
 	public Assignments preview(CreateOrder order) {
 		Placement preview = new Placement(this.nodes, this.resolver, this.fanOut, this.deadlines, this.index.preview(),
 				this.properties, this.spread.copy(), this.reservations.copy());
+		preview.follow(this.successors);
 		try {
 			return preview.assign(order);
 		}
@@ -243,8 +251,9 @@ public final class Placement implements MeterBinder {
 		AffinityFilter affinities = new AffinityFilter(rules.affinities(), daemons);
 		OverlayHostFilter overlays = new OverlayHostFilter(order, this.index.resources(), daemons);
 		ContainerEntry original = this.originals.find(order, this.nodes.allKnown(), daemons);
+		ConstraintFilter constraints = constraintsOf(rules);
 		// first the rules of the client, and what the container shares
-		remaining.apply(NodeStateFilter.requested(order.node()), new ConstraintFilter(rules.constraints()),
+		remaining.apply(NodeStateFilter.requested(order.node()), constraints,
 				new HostLabelFilter(order, this.properties, (original != null) ? original.node() : this.nodes.self()));
 		List<Node> chosen = remaining.nodes();
 		remaining.apply(new DependencyFilter(order, this.resolver, daemons, overlays.spansHosts()), volumes,
@@ -277,16 +286,17 @@ public final class Placement implements MeterBinder {
 			this.metrics.refused();
 			throw new NoNodeException(order.node(), remaining.refusals());
 		}
-		List<NodeName> preferred = ties.prefer(volumes.prefer(remaining.preferred(rules, affinities)),
+		List<NodeName> preferred = ties.prefer(volumes.prefer(remaining.preferred(rules, constraints, affinities)),
 				this.index.containers());
-		List<NodeName> others = remaining.nodes()
-			.stream()
-			.map(Node::name)
-			.filter((node) -> !preferred.contains(node))
-			.toList();
+		List<NodeName> others = remaining.namesWithout(preferred);
 		this.metrics.placed();
 		return new Candidates(preferred, others, remaining.refusals(), remaining.filters(), home,
 				unclaimed(volumes, locality), List.of(), ties.service());
+	}
+
+	private ConstraintFilter constraintsOf(PlacementRules rules) {
+		return new ConstraintFilter(rules.constraints(),
+				rules.constraints().isEmpty() ? Map.of() : this.successors.successors());
 	}
 
 	/** An older node would serve a domain without its password. */

@@ -10,6 +10,8 @@ import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.core.routing.Resolver;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -24,6 +26,11 @@ class PlacementConfiguration {
 	Placement placement(Nodes nodes, Resolver resolver, FanOut fanOut, OperationDeadlines deadlines,
 			ContainerIndex containers, ResourceIndex resources, PlaceClaims claims, PlacementProperties properties) {
 		return new Placement(nodes, resolver, fanOut, deadlines, containers, resources, claims, properties);
+	}
+
+	@Bean
+	InitializingBean successorsInConstraints(Placement placement, ObjectProvider<HostSuccessors> successors) {
+		return () -> successors.ifAvailable(placement::follow);
 	}
 
 	@Bean

@@ -67,13 +67,11 @@ final class RemainingNodes {
 	 * effect.
 	 * @return the nodes that meet the rules; the others remain, too
 	 */
-	List<NodeName> preferred(PlacementRules rules, AffinityFilter affinities) {
+	List<NodeName> preferred(PlacementRules rules, ConstraintFilter constraints, AffinityFilter affinities) {
 		List<Node> preferred = this.nodes;
 		for (PlacementExpression constraint : rules.constraints()) {
 			if (constraint.isSoft()) {
-				List<Node> meeting = preferred.stream()
-					.filter((node) -> ConstraintFilter.isMet(constraint, node))
-					.toList();
+				List<Node> meeting = preferred.stream().filter((node) -> constraints.isMet(constraint, node)).toList();
 				preferred = meeting.isEmpty() ? preferred : meeting;
 			}
 		}
@@ -87,6 +85,10 @@ final class RemainingNodes {
 			}
 		}
 		return preferred.stream().map(Node::name).toList();
+	}
+
+	List<NodeName> namesWithout(List<NodeName> preferred) {
+		return this.nodes.stream().map(Node::name).filter((node) -> !preferred.contains(node)).toList();
 	}
 
 }

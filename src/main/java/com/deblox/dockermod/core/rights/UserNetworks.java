@@ -20,6 +20,9 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 	private static final Set<String> OPTIONS = Set.of("com.docker.network.driver.mtu",
 			"com.docker.network.bridge.enable_icc");
 
+	/** Cuts an internal network off from its host, too, as for the copy of a backup. */
+	private static final String NO_GATEWAY = "com.docker.network.bridge.inhibit_ipv4";
+
 	EngineResponse execute(EngineRequest request) {
 		Engine engine = this.objects.engine();
 		return switch (request.operation().name()) {
@@ -89,7 +92,8 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 			.with(FLAG, "CheckDuplicate", "Internal", "Attachable", "EnableIPv4", "EnableIPv6")
 			.with(AllowedFields.oneOf("", "local"), "Scope")
 			.with(new AllowedFields().with(AllowedFields.oneOf("", "default"), "Driver").asRule(), "IPAM")
-			.with(AllowedFields.textsNamed(OPTIONS::contains), "Options")
+			.with(AllowedFields.textsNamed((option) -> OPTIONS.contains(option)
+					|| (option.equals(NO_GATEWAY) && sent.path("Internal").asBoolean(false))), "Options")
 			.with((labels, path) -> OwnerLabel.write(labels, owner), "Labels")
 			.write(sent, "");
 		spec.set("Labels", SpecSizes.checkLabels(OwnerLabel.write(spec.path("Labels"), owner)));

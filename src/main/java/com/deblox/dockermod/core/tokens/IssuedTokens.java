@@ -4,11 +4,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,7 +30,6 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import org.springframework.util.Assert;
 
 /**
@@ -344,6 +345,23 @@ public final class IssuedTokens implements TokenRegister {
 				this.records.shared().putIfAbsent(id, record);
 			}
 		});
+	}
+
+	/** Returns all records, also the revocations of names. */
+	Collection<TokenRecord> known() {
+		Map<String, TokenRecord> known = new TreeMap<>(this.records.all());
+		known.putAll(this.revoked);
+		return known.values();
+	}
+
+	/** Adds the records of a backup. It takes no revocation back. */
+	void merge(List<TokenRecord> saved) {
+		saved.forEach(this::learn);
+		save();
+		restore();
+		saved.stream().filter((record) -> !record.revoked()).forEach((record) -> extend(record.token()));
+		this.barrier.written(saved.stream().map(TokenRecord::id).toList());
+		this.barrier.await();
 	}
 
 	private boolean isOver(TokenRecord record) {

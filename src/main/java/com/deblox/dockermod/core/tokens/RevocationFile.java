@@ -51,7 +51,7 @@ final class RevocationFile {
 				this.file, cause.toString());
 	}
 
-	private static TokenRecord parse(String line) {
+	static TokenRecord parse(String line) {
 		String[] fields = line.split(" ", -1);
 		return new TokenRecord(
 				new SignedToken(fields[0], Caller.parse(fields[3]), Instant.parse(fields[1]), Instant.parse(fields[2])),
@@ -75,7 +75,7 @@ final class RevocationFile {
 		}
 	}
 
-	private static String line(TokenRecord revoked) {
+	static String line(TokenRecord revoked) {
 		SignedToken token = revoked.token();
 		return String.join(" ", token.id(), token.issued().toString(), token.expires().toString(),
 				token.caller().toText());

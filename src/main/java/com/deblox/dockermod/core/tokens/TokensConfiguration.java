@@ -10,13 +10,14 @@ import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.deblox.dockermod.server.security.ProviderTokens;
 import com.deblox.dockermod.server.security.SignedTokens;
 import com.hazelcast.core.HazelcastInstance;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
+@Import(SavedTokens.class)
 class TokensConfiguration {
 
 	private static final String FILE = "revoked-tokens";

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
@@ -33,7 +34,11 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(BackupRecords.class);
 
-	private static final int LONGEST_ERROR = 1000;
+	/**
+	 * A failed try ends as a problem when backups have gone on without tries for this
+	 * time.
+	 */
+	private static final Duration TRIES_ENDED = Duration.ofDays(2);
 
 	/** For this time, the record of a subject that is gone waits for its restore. */
 	private static final Duration KEPT = Duration.ofDays(90);
@@ -54,8 +59,8 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 		this.maxAge = maxAge;
 		this.clock = clock;
 		this.began = clock.instant();
-		map.expire(
-				(last) -> last.changed() < clock.millis() - KEPT.toMillis() && subjects.find(last.subject()).isEmpty());
+		map.expire((last) -> last.nightly() == null && last.changed() < clock.millis() - KEPT.toMillis()
+				&& subjects.find(last.subject()).isEmpty());
 	}
 
 	/**
@@ -66,17 +71,46 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 		try {
 			BackupSubjects.Found found = this.subjects.find(order);
 			if (found != null) {
-				BackupRecord before = this.map.copy().get(found.subject().key());
-				long now = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
-				this.map.put(new BackupRecord(found.subject(), now,
-						error.isEmpty() ? now : (before != null) ? before.completed() : 0,
-						error.substring(0, Math.min(error.length(), LONGEST_ERROR)),
-						this.subjects.daemonOf(found.subject())));
+				change(found.subject(),
+						(last) -> last.ended(this.clock.millis(), error, this.subjects.daemonOf(found.subject())));
 			}
 		}
 		catch (RuntimeException ex) {
 			logger.warn("The other nodes may not know of the backup of {}: {}", order.name(), ex.toString());
 		}
+	}
+
+	/** Returns the record of a subject, which is blank if nothing is known. */
+	public BackupRecord get(BackupSubject subject) {
+		BackupRecord last = this.map.copy().get(subject.key());
+		return (last != null) ? last : new BackupRecord(subject, 0, 0, "", null, null, null);
+	}
+
+	public synchronized void change(BackupSubject subject, UnaryOperator<BackupRecord> change) {
+		this.map.put(change.apply(get(subject)));
+	}
+
+	/** Returns the copies of nightly tries that are not removed yet. */
+	public List<BackupRecord.Copy> copies() {
+		BackupRecord.Nightly nightly = get(BackupSubject.CLUSTER).nightly();
+		return (nightly != null) ? nightly.copies() : List.of();
+	}
+
+	/** Whether it is such a copy. No label marks that of a user. */
+	boolean isCopy(BackupSubject subject) {
+		return subject.kind().equals(MoveOrder.PROJECT) && copies().stream()
+			.anyMatch((copy) -> copy.name().equals(subject.name()) && copy.owner().equals(subject.owner()));
+	}
+
+	/** Returns the subjects of which a restore has worked in this cluster. */
+	public List<BackupSubject> restored() {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> last.restore() != null && last.restore().worked() > 0)
+			.map(BackupRecord::subject)
+			.toList();
 	}
 
 	/**
@@ -144,8 +178,15 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 			.max(Comparator.comparingLong(BackupRecord::changed))
 			.map((last) -> new Last((last.completed() > 0) ? Instant.ofEpochMilli(last.completed()).toString() : null,
 					last.error().isEmpty() ? null : Instant.ofEpochMilli(last.changed()).toString(),
-					last.error().isEmpty() ? null : last.error()))
+					last.error().isEmpty() ? null : last.error(),
+					(last.restore() != null) ? show(last.restore()) : null))
 			.orElse(null);
+	}
+
+	private static LastRestore show(BackupRecord.Restore last) {
+		return new LastRestore((last.worked() > 0) ? Instant.ofEpochMilli(last.worked()).toString() : null,
+				last.error().isEmpty() ? null : Instant.ofEpochMilli(last.ended()).toString(),
+				last.error().isEmpty() ? null : last.error(), last.untried().isEmpty() ? null : last.untried());
 	}
 
 	/** Returns the backups that have failed or are too old, from memory. */
@@ -167,15 +208,37 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 		if (maxAge != null) {
 			for (BackupSubjects.Found project : this.subjects.projects()) {
 				BackupRecord last = this.map.copy().get(project.subject().key());
-				Instant due = (last != null) ? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
-				if (!due.isAfter(this.clock.instant()) && project.hasData()) {
+				Instant due = (last != null && last.completed() > 0)
+						? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
+				if (!due.isAfter(this.clock.instant()) && project.hasData() && !isCopy(project.subject())) {
 					missing.putIfAbsent(project.subject(), Problem.of(Problem.Kind.BACKUP_OVERDUE, project.home(),
 							project.subject().title(), project.subject().owner(), due,
 							describe(project.subject(), last) + ": check the job that runs 'dockermod backup'", ""));
 				}
 			}
 		}
-		return List.copyOf(missing.values());
+		return Stream
+			.concat(missing.values().stream(), this.map.copy().all().values().stream().flatMap(this::failedRestore))
+			.toList();
+	}
+
+	private Stream<Problem> failedRestore(BackupRecord last) {
+		BackupRecord.Restore restore = last.restore();
+		if (restore == null || restore.error().isEmpty()
+				|| restore.ended() + TRIES_ENDED.toMillis() < last.completed()) {
+			return Stream.empty();
+		}
+		BackupSubject subject = last.subject();
+		// the job names the host of a volume or a container even if no other has that
+		// name
+		return this.subjects.find(subject)
+			.or(() -> this.subjects.find(new BackupSubject(subject.kind(), subject.name(), subject.owner(), ""))
+				.filter((found) -> found.containers().isEmpty() && found.isOnlyOn(subject.from())))
+			.stream()
+			.map((found) -> Problem.of(Problem.Kind.RESTORE_FAILED, found.home(), last.subject().title(),
+					last.subject().owner(), Instant.ofEpochMilli(restore.ended()),
+					"the try of its last backup has failed: fix the error, and repeat 'dockermod backups run --try'",
+					restore.error()));
 	}
 
 	private static String describe(BackupSubject subject, @Nullable BackupRecord last) {

@@ -11,6 +11,9 @@ import com.deblox.dockermod.features.moves.MoveOrder;
  */
 public record BackupSubject(String kind, String name, String owner, String from) {
 
+	/** Stands for the nightly backup as a whole. */
+	public static final BackupSubject CLUSTER = new BackupSubject("cluster", "", "", "");
+
 	String key() {
 		return String.join("/", this.kind, this.owner, this.name, this.from);
 	}

@@ -91,7 +91,9 @@ public final class Backups {
 	Map<String, List<?>> list(RequestContext context) {
 		checkRights(context);
 		List<String> errors = new ArrayList<>(this.records.findLost());
-		return Map.of("subjects", this.subjects.list(context, errors::add), "errors", errors);
+		return Map.of("subjects",
+				this.subjects.list(context, errors::add).stream().filter((one) -> !this.records.isCopy(one)).toList(),
+				"errors", errors);
 	}
 
 	void checkRights(RequestContext context) {

@@ -23,7 +23,8 @@ class BackupsConfiguration {
 
 	@Bean
 	BackupRecords backupRecords(DurableMaps maps, BackupSubjects subjects, BackupProperties properties, Clock clock) {
-		return new BackupRecords(maps.open("backups", BackupRecord.class), subjects, properties.maxAge(), clock);
+		return new BackupRecords(maps.openBackedUp("backups", BackupRecord.class, BackupSubject.CLUSTER.key()::equals),
+				subjects, properties.maxAge(), clock);
 	}
 
 	@Bean

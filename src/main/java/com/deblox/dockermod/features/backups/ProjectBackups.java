@@ -207,9 +207,9 @@ final class ProjectBackups {
 	 * @param marker the file by which the files of an earlier copy are known
 	 * @throws EngineException if a project of that name has other files
 	 */
-	ProjectLayout layoutOfCopy(String name, String marker) {
-		ProjectId project = new ProjectId(name, "", this.self.value());
-		if (this.store.of("")
+	ProjectLayout layoutOfCopy(String name, String owner, String marker) {
+		ProjectId project = new ProjectId(name, owner, this.self.value());
+		if (this.store.of(owner)
 			.stream()
 			.anyMatch((stored) -> stored.project().name().equals(name) && !stored.files().containsKey(marker))) {
 			throw refusal("the cluster has the files of a project " + name + ": choose another name for the copy");

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -24,6 +27,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.features.compose.IsolatedModel;
+import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -79,14 +83,16 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		this.choice = choice;
 		this.services = services;
 		this.name = Objects.requireNonNull(choice.copy());
-		this.layout = services.projectBackups().layoutOfCopy(this.name, FILE);
+		this.layout = services.projectBackups().layoutOfCopy(this.name, original.owner(), FILE);
 		this.manifest = ((ObjectNode) saved).deepCopy().retain("format", "kind", "errors", ImageFiles.FIELD);
 	}
 
 	/** Plans the copy, and changes nothing. */
 	static ProjectCopy of(JsonNode saved, ProjectRestore restore, RestoreSelection choice, RequestContext context) {
 		SavedProject original = restore.project();
-		if (original == null || !original.owner().isEmpty() || original.name().equals(choice.copy())) {
+		// only the nodes can remove all of a copy that a user owns
+		if (original == null || (!original.owner().isEmpty() && !isNightly(choice))
+				|| original.name().equals(choice.copy())) {
 			throw DataHost.refusal("Nothing was restored, because " + ((original == null)
 					? "only the backup of a project with its compose files can start under another name"
 					: original.owner().isEmpty() ? "the copy needs another name than " + original.name()
@@ -107,8 +113,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 					+ " down --volumes', or choose another name");
 		}
 		ProjectCopy copy = new ProjectCopy(saved, original, choice, restore.services());
-		Map<String, Secret> secrets = new HashMap<>(copy.services.secrets().of("", original.name()));
-		secrets.putAll(copy.services.secrets().of("", copy.name));
+		Map<String, Secret> secrets = new HashMap<>(copy.services.secrets().of(original.owner(), original.name()));
+		secrets.putAll(copy.services.secrets().of(original.owner(), copy.name));
 		// without its placeholder, compose would read a missing secret as an empty
 		// variable
 		List<String> missing = DockerFormat.texts(saved.path(BackupPlan.SECRETS))
@@ -118,8 +124,12 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		if (!missing.isEmpty()) {
 			throw DataHost.refusal("Nothing was restored, because " + ProjectRestore.lackOfSecrets(missing, copy.name));
 		}
-		copy.describe(new IsolatedModel(copy.services.projectBackups().parse(original, secrets, context),
-				original.name(), copy), restore.containers());
+		copy.describe(
+				new IsolatedModel(
+						copy.services.projectBackups()
+							.parse(original, secrets, ProjectStarts.asOwner(original.owner(), context)),
+						original.name(), copy),
+				restore.containers());
 		return copy;
 	}
 
@@ -136,7 +146,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		keys.forEach((key, volume) -> treeOf(volume).ifPresent((tree) -> addVolume(tree, this.name + "_" + key, key)));
 		addVolume("folders", this.name + "_" + IsolatedModel.FOLDERS, IsolatedModel.FOLDERS);
 		Map<String, String> files = new LinkedHashMap<>(this.original.files());
-		files.put(FILE, model.isolate(this.choice.skipped()));
+		List<String> skipped = skipped(model, containers);
+		files.put(FILE, model.isolate(skipped));
 		checkFree(ResourceEntry.Kind.VOLUME, "volume", model.keysOf("volumes"));
 		checkFree(ResourceEntry.Kind.NETWORK, "network", model.keysOf("networks"));
 		DeployOptions options = DeployOptions.of(files);
@@ -145,11 +156,10 @@ final class ProjectCopy implements IsolatedModel.Sources {
 				List.of(), options.variables(), options.modes(), Map.of(), "", Map.of(), List.of(), null,
 				isOnHost ? Map.of() : options.snapshots(), Map.of(), Map.of())
 			.addTo(files);
-		this.manifest.putPOJO(ProjectRestore.PROJECT, new SavedProject(this.name, "", this.layout, files));
+		this.manifest.putPOJO(ProjectRestore.PROJECT,
+				new SavedProject(this.name, this.original.owner(), this.layout, files));
 		List<Dump> dumps = DumpRestore.of(this.saved);
-		for (SavedContainer had : containers.stream()
-			.filter((one) -> !this.choice.skipped().contains(one.service()))
-			.toList()) {
+		for (SavedContainer had : containers.stream().filter((one) -> !skipped.contains(one.service())).toList()) {
 			Map<String, String> anonymous = new TreeMap<>();
 			had.anonymousVolumes()
 				.forEach((path, volume) -> treeOf(volume).ifPresent(
@@ -167,6 +177,27 @@ final class ProjectCopy implements IsolatedModel.Sources {
 				this.manifest.withArrayProperty(BackupTrailer.DUMPS).addPOJO(own);
 			});
 		}
+	}
+
+	private static boolean isNightly(RestoreSelection choice) {
+		return choice.skipped().equals(List.of(BackupTrailer.SKIP_AS_NEEDED));
+	}
+
+	private List<String> skipped(IsolatedModel model, List<SavedContainer> containers) {
+		if (!isNightly(this.choice)) {
+			return this.choice.skipped();
+		}
+		Map<String, String> unfit = model.unfit(containers.stream().map(SavedContainer::service).toList(),
+				!MountFeature.SUBPATH
+					.isMissingIn(this.services.hosts().nodes().get(this.services.self().name()).engine()));
+		String reasons = String.join(" ", unfit.values());
+		if (unfit.keySet().containsAll(model.keysOf("services"))) {
+			throw new EngineException(ErrorCode.NOT_SUPPORTED, null, "No service can run in a copy. " + reasons);
+		}
+		if (!unfit.isEmpty()) {
+			this.warnings.add(BackupTrailer.NOT_TRIED + reasons);
+		}
+		return List.copyOf(unfit.keySet());
 	}
 
 	/** Compose would use an existing object, with its data or its way out. */
@@ -211,6 +242,9 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			labels.put(Labels.COPY, "true")
 				.put(Labels.PROJECT, this.name)
 				.put("com.docker.compose.volume", key.isEmpty() ? volume : key);
+			if (!this.original.owner().isEmpty()) {
+				labels.put(Caller.OWNER, this.original.owner());
+			}
 		}
 		return Objects.requireNonNullElse(earlier, volume);
 	}
@@ -233,9 +267,9 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	 */
 	private void shareSecrets(Caller caller, Consumer<String> warn) {
 		SecretStore store = this.services.secrets();
-		Map<String, Secret> own = store.of("", this.name);
+		Map<String, Secret> own = store.of(this.original.owner(), this.name);
 		List<String> used = DockerFormat.texts(this.saved.path(BackupPlan.SECRETS));
-		store.of("", this.original.name()).forEach((key, secret) -> {
+		store.of(this.original.owner(), this.original.name()).forEach((key, secret) -> {
 			Secret has = own.get(key);
 			if (!used.contains(key) || (has != null && Arrays.equals(has.bytes(), secret.bytes()))) {
 				return;
@@ -261,7 +295,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			.open(trees.entrySet().stream().flatMap((tree) -> Stream.of(tree.getKey(), tree.getValue())).toList(),
 					"regroup")
 			.text();
-		this.services.catalog().forget(this.name);
+		this.services.catalog().forget(this.name, this.original.owner());
 		shareSecrets(caller, warn);
 	}
 

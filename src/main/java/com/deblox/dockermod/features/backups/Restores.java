@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -41,6 +42,9 @@ public record Restores(Cluster cluster, RoleRights rights) {
 		if (choice.copy() != null) {
 			this.cluster.node(target.value())
 				.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
+		}
+		if (choice.skipped().contains(BackupTrailer.SKIP_AS_NEEDED)) {
+			this.cluster.node(target.value()).require(Capability.BACKUP_TRIES, "cannot try a nightly backup");
 		}
 		if (!choice.loads().isEmpty()) {
 			this.cluster.node(target.value()).require(Capability.RESTORE_DEPLOYS, "would ignore --load");

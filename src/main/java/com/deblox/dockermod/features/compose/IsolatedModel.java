@@ -119,6 +119,43 @@ public final class IsolatedModel {
 			.asYaml(this.model.retain("services", "volumes", "networks", "configs", "secrets").toPrettyString()) + "\n";
 	}
 
+	/**
+	 * Finds the services that cannot run in a copy, and those that depend on them. It
+	 * changes nothing.
+	 * @param running the services that had containers
+	 * @param hasSubpaths whether the copy's daemon can mount a part of a volume
+	 * @return a sentence with the reason for each
+	 */
+	public Map<String, String> unfit(Collection<String> running, boolean hasSubpaths) {
+		IsolatedModel trial = new IsolatedModel(this.model.deepCopy(), this.original, this.sources);
+		ObjectNode services = trial.model.withObjectProperty("services");
+		services.forEachEntry((name, service) -> {
+			if (service.path("labels").path(Labels.TRY).asString("").equals("false")) {
+				trial.refuse(name, "has the label " + Labels.TRY + "=false");
+			}
+			if (!running.contains(name) && !service.path("profiles").isEmpty()) {
+				trial.refuse(name, "had no container");
+			}
+			trial.mount(name, (ObjectNode) service);
+			if (!hasSubpaths && service.path("volumes").findValuesAsString("source").contains(FOLDERS)) {
+				trial.refuse(name, "mounts a folder, whose copy needs Docker 26");
+			}
+		});
+		do {
+			services.remove(trial.refusals.keySet());
+			services.forEachEntry((name, service) -> {
+				trial.check(name, service);
+				service.path("depends_on").forEachEntry((other, how) -> {
+					if (trial.refusals.containsKey(other) && how.path("required").asBoolean(true)) {
+						trial.refuse(name, "depends on " + other);
+					}
+				});
+			});
+		}
+		while (trial.refusals.keySet().stream().anyMatch(services::has));
+		return trial.refusals;
+	}
+
 	/** Returns the keys of the copy's {@code volumes} or {@code networks}. */
 	public Collection<String> keysOf(String section) {
 		return this.model.path(section).propertyNames();

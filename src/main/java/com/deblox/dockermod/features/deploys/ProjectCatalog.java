@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -201,16 +202,28 @@ public final class ProjectCatalog {
 	}
 
 	/**
-	 * Deletes the stored files and the history of the administrators' projects with a
-	 * name.
+	 * Deletes the stored files and the history of an owner's projects with a name.
 	 */
-	public void forget(String name) {
-		RequestContext context = RequestContext.ofNode();
-		this.store.of("")
-			.stream()
-			.map(StoredProject::project)
-			.filter((project) -> project.name().equals(name))
-			.forEach((project) -> this.projects.deleteFiles(new Projects.Target(name, project.node(), context)));
+	public void forget(String name, String owner) {
+		RequestContext context = ProjectStarts.asOwner(owner, RequestContext.ofNode());
+		remembered(name, owner).forEach((project) -> this.projects.deleteFiles(project, context));
+	}
+
+	/**
+	 * Returns an owner's projects with a name that have stored files, or only failed
+	 * deploys.
+	 */
+	private List<ProjectId> remembered(String name, String owner) {
+		Predicate<ProjectId> isNamed = (project) -> project.name().equals(name) && project.owner().equals(owner);
+		return Stream
+			.concat(this.store.of(owner).stream().map(StoredProject::project).filter(isNamed),
+					this.history.withFailed()
+						.filter((deploy) -> deploy.failure() != null)
+						.map(Deploy::project)
+						.filter(isNamed)
+						.filter((project) -> this.history.of(project).isEmpty()))
+			.distinct()
+			.toList();
 	}
 
 }

@@ -276,18 +276,21 @@ public final class Projects implements Secrets.Deployments {
 	 * images.
 	 */
 	void deleteFiles(Target target) {
-		ProjectId project = find(target);
+		deleteFiles(find(target), target.context());
+	}
+
+	void deleteFiles(ProjectId project, RequestContext context) {
 		if (!this.history.unfinished(project).isEmpty()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "A deploy of " + project.name()
 					+ " has not ended, and needs these files: wait for its end, or remove the project first");
 		}
 		StoredProject stored = this.store.find(project);
 		if (stored != null) {
-			if (!stored.mountedFiles().isEmpty() && this.containers.hasContainers(project, target.context())) {
+			if (!stored.mountedFiles().isEmpty() && this.containers.hasContainers(project, context)) {
 				throw new EngineException(ErrorCode.CONFLICT, null, "The containers of " + project.name()
 						+ " mount these files, and need them after a failover or a move: remove the project first");
 			}
-			this.store.put(project, stored.layout(), Map.of(), target.context().caller());
+			this.store.put(project, stored.layout(), Map.of(), context.caller());
 		}
 		this.images.forget(project);
 	}

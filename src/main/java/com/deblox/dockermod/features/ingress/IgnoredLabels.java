@@ -29,7 +29,7 @@ record IgnoredLabels(JsonNode labels, String whose) {
 
 	private static final List<String> OF_USERS = Stream
 		.concat(SiteLabels.ALL.stream(), Stream.of(Labels.UPDATE, Labels.PLACEMENT, Labels.BACKUP, Labels.BACKUP_LEAVE,
-				Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES, Caller.OWNER))
+				Labels.TRY, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES, Caller.OWNER))
 		.toList();
 
 	private static final Set<String> KNOWN = Stream

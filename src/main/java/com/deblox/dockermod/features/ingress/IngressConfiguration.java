@@ -29,7 +29,8 @@ class IngressConfiguration {
 
 	@Bean
 	IngressStore ingressStore(DurableMaps maps, NodeName self, Clock clock) {
-		return new IngressStore(maps.open("ingress", IngressEntry.class), self, clock);
+		return new IngressStore(maps.openBackedUp("ingress", IngressEntry.class, IngressStore::outlivesHosts), self,
+				clock);
 	}
 
 	@Bean

@@ -65,6 +65,10 @@ final class IngressStore {
 				: entry.key().startsWith(ISSUED) && entry.certificate() != null && entry.certificate().hasEnded(limit);
 	}
 
+	static boolean outlivesHosts(String key) {
+		return Stream.of(HOST, REPORT, ATTEMPT).noneMatch(key::startsWith);
+	}
+
 	/** The listener must not block. */
 	void onChange(Runnable listener) {
 		this.map.copy().addListener((key, before, now) -> listener.run());

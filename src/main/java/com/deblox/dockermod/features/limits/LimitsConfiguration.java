@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LimitsProperties.class)
-@Import({ LimitsController.class, LimitsCheck.class })
+@Import({ LimitsController.class, LimitsCheck.class, SavedLimits.class })
 class LimitsConfiguration {
 
 	@Bean

@@ -40,8 +40,12 @@ record LimitsProperties(@Nullable String containers, @Nullable String memory, @N
 	}
 
 	Limits toLimits() {
-		return new Limits(byKey(this.containers, this.memory, this.processors, this.networks, this.volumes, this.ports,
-				this.containerMemory, this.containerProcessors, this.logSize), this.users, this.groups);
+		return new Limits(general(), this.users, this.groups);
+	}
+
+	Map<String, String> general() {
+		return byKey(this.containers, this.memory, this.processors, this.networks, this.volumes, this.ports,
+				this.containerMemory, this.containerProcessors, this.logSize);
 	}
 
 	/** Takes a value for each {@link Limit}, in their order. */

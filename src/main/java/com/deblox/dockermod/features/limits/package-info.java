@@ -18,7 +18,7 @@
  */
 @ApplicationModule(id = "limits",
 		allowedDependencies = { "index", "tokens", "membership", "replication", "rest", "security", "bytes", "client",
-				"docker", "engine", "findings", "formats", "labels", "settings", "tasks" })
+				"docker", "engine", "findings", "formats", "labels", "settings", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.limits;
 

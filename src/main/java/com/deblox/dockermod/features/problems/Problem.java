@@ -49,7 +49,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
-			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD);
+			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.RESTORE_FAILED);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -112,6 +112,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
 			case BACKUP_FAILED, BACKUP_OVERDUE -> "backup/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
+			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
@@ -189,7 +190,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
 		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
 		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
-		BACKUP_OVERDUE("has no recent backup"), NOT_SPREAD("has all replicas of a service on one host");
+		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
+		NOT_SPREAD("has all replicas of a service on one host");
 
 		private final String words;
 

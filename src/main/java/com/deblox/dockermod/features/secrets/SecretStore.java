@@ -142,6 +142,13 @@ public final class SecretStore {
 		set(new SecretName(secret.name().owner(), project, secret.name().name()), secret.bytes(), Map.of(), caller);
 	}
 
+	/** Removes the secrets of a project that was only a copy. */
+	public void removeAll(String owner, String project) {
+		versions().filter((secret) -> secret.name().owner().equals(owner) && secret.name().project().equals(project))
+			.toList()
+			.forEach(this::erase);
+	}
+
 	private static String random() {
 		return UUID.randomUUID().toString().replace("-", "");
 	}

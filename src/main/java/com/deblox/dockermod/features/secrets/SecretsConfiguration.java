@@ -14,7 +14,7 @@ class SecretsConfiguration {
 
 	@Bean
 	SecretStore secretStore(DurableMaps maps, NodeName self, Clock clock) {
-		return new SecretStore(maps.open("compose-secrets", Secret.class), self, clock);
+		return new SecretStore(maps.openBackedUp("compose-secrets", Secret.class, (key) -> true), self, clock);
 	}
 
 }

@@ -57,7 +57,8 @@ class UpdatesConfiguration {
 
 	@Bean
 	StoredLogins storedLogins(DurableMaps maps, NodeName self, Clock clock) {
-		return new StoredLogins(maps.open("registry-logins", StoredLogins.Login.class), self, clock);
+		return new StoredLogins(maps.openBackedUp("registry-logins", StoredLogins.Login.class, (key) -> true), self,
+				clock);
 	}
 
 	@Bean

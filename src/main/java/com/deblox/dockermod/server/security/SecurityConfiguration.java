@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ SecurityProperties.class, MetricsProperties.class, WebUiProperties.class,
 		TlsProperties.class })
-@Import({ PersonalCertificates.class, SessionSeal.class, RoleRights.class })
+@Import({ PersonalCertificates.class, SessionSeal.class, RoleRights.class, SavedCredentials.class })
 class SecurityConfiguration {
 
 	@Bean

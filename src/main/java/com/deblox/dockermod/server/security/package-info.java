@@ -24,7 +24,8 @@
  * origin. So a user gets a ticket only at an address that the node knows as its own, and
  * cannot sign in the visitors of a foreign website as that user.
  */
-@ApplicationModule(id = "security", allowedDependencies = { "web", "bytes", "docker", "engine", "linux", "settings" })
+@ApplicationModule(id = "security",
+		allowedDependencies = { "web", "bytes", "docker", "engine", "linux", "settings", "storage" })
 @NullMarked
 package com.deblox.dockermod.server.security;
 

@@ -49,8 +49,8 @@ class ProjectsCommandTests {
 	void listAlsoAsksForTheProjectsOfCompose() {
 		this.node.json("/cluster/projects", """
 				{"projects": [{"name": "blog", "dockerInstance": "node1", "changed": "", "by": ""}]}""");
-		assertThat(run("list").lines()).containsExactly("NAME   NODE    APPLIED   BY   BACKUP",
-				"blog   node1   -              -");
+		assertThat(run("list").lines()).containsExactly("NAME   NODE    APPLIED   BY   BACKUP   RESTORED",
+				"blog   node1   -              -        -");
 		assertThat(this.node.requests).containsExactly("GET /cluster/projects?all=1");
 	}
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
@@ -16,6 +17,8 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -40,6 +43,8 @@ class BackupRecordsTests {
 
 	private final Cluster cluster = mock();
 
+	private final ResourceIndex resources = mock();
+
 	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
 
 	@Test
@@ -48,7 +53,7 @@ class BackupRecordsTests {
 		recordsAt(0).note(SHOP, "");
 		recordsAt(1).note(SHOP, "the disk is full");
 		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b")))
-			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full"));
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full", null));
 		assertThat(recordsAt(2).of(new ProjectId("shop", "ann", "a"))).isNull();
 		assertThat(recordsAt(2).problems()).extracting(Problem::output).containsExactly("the disk is full");
 		recordsAt(2).note(SHOP, "");
@@ -99,6 +104,14 @@ class BackupRecordsTests {
 		assertThat(recordsAt(1).findLost()).as("after its removal").isEmpty();
 	}
 
+	@Test
+	void failedTryOfAVolumeIsAProblem() {
+		given(this.resources.nodes(ResourceEntry.Kind.VOLUME, "files")).willReturn(Set.of(new NodeName("a")));
+		recordsAt(0).change(new BackupSubject("volume", "files", "", "a"),
+				(last) -> last.restored(1, false, "it is damaged", ""));
+		assertThat(recordsAt(0).problems()).extracting(Problem::output).containsExactly("it is damaged");
+	}
+
 	private void hostHas(String daemon) {
 		Node node = mock(RETURNS_DEEP_STUBS);
 		given(node.name()).willReturn(new NodeName("a"));
@@ -121,7 +134,7 @@ class BackupRecordsTests {
 		given(index.all()).willReturn(this.containers);
 		given(index.byProject(any())).willAnswer(
 				(call) -> this.containers.stream().filter((one) -> one.project().equals(call.getArgument(0))).toList());
-		return new BackupRecords(this.map, new BackupSubjects(this.cluster, index, mock(), mock()),
+		return new BackupRecords(this.map, new BackupSubjects(this.cluster, index, this.resources, mock()),
 				Duration.ofHours(26),
 				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
 	}

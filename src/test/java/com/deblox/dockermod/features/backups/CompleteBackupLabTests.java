@@ -24,8 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * A complete backup has all data of its project, and the manual's nightly script keeps
- * it.
+ * A complete backup has all data of its project, and the nightly job keeps it.
  */
 @Tag("release-variants")
 class CompleteBackupLabTests extends LabTests {
@@ -42,6 +41,7 @@ class CompleteBackupLabTests extends LabTests {
 
 	@AfterEach
 	void clean() {
+		node1.send("POST", "/cluster/backups/nightly?expected=false");
 		repair();
 		MoveLab.clear();
 		Lab.NODES.forEach((node) -> await(30)
@@ -85,7 +85,7 @@ class CompleteBackupLabTests extends LabTests {
 	}
 
 	@Test
-	void backupAfterTheLossOfTheDatabasesHostIsIncompleteAndTheNightlyScriptKeepsTheGoodOne() throws IOException {
+	void backupAfterTheLossOfTheDatabasesHostIsIncompleteAndTheNightlyJobKeepsTheGoodOne() throws IOException {
 		deploy("node3", """
 				services:
 				  db: {image: busybox, IDLE, volumes: ['data:/data']}
@@ -95,29 +95,18 @@ class CompleteBackupLabTests extends LabTests {
 				""");
 		sh("db", "echo rows >/data/file");
 		MoveLab.onDaemon("node3", "volume create burns");
-		String page = Files.readString(Path.of("docs/backups.md"));
-		Files.writeString(this.folder.resolve("backup.sh"),
-				page.replaceFirst("(?s).*backup.sh <<'END'\n(.*?)\nEND\n.*", "$1").replace("/etc/dockermod/", "./"));
-		Files.writeString(this.folder.resolve("backup.env"), """
-				export RESTIC_REPOSITORY=$PWD/repository RESTIC_CACHE_DIR=$PWD/cache RESTIC_PASSWORD=test
-				export PATH=$PATH:%s DOCKERMOD_NODE=%s DOCKERMOD_TOKEN=%s
-				restic() { [ $1 != backup ] || set -- "$@" --time "$NOW"; command restic "$@"; }
-				""".formatted(Path.of("script").toAbsolutePath(), node1.uri(), node1.token()));
-		shell("restic init; NOW='2025-01-06 03:00:00' sh backup.sh");
+		shell("restic init; dockermod backups run");
+
 		breaks("kill-host", "node3");
 		await(60).until(() -> node1.stateOf("node3").equals("lost"));
 		try {
 			dockermod(0, "unregister", "node3");
-			for (String now : List.of("2025-01-06 09:00:00", "2025-06-01 03:00:00")) {
-				assertThat(shell("NOW='" + now + "' sh backup.sh 2>&1 || echo status $?"))
-					.contains("lacks wiki_data of the service db", "status 1")
-					.containsPattern("wiki +incomplete");
-			}
+			assertThat(shell("dockermod backups run 2>&1 || echo status $?"))
+				.contains("lacks wiki_data of the service db", "status 4")
+				.containsPattern("wiki +incomplete");
 			assertThat(dockermod(0, "problems").out()).containsPattern("backup-failed +wiki");
-			assertThat(shell("restic snapshots")).contains("/volume.burns.node3.tar");
-			shell(page.replaceFirst("(?s).*\n(restic dump [^>]*).*", "$1").replace("notes", "wiki") + ">wiki.tar");
-			dockermod(0, "projects", "remove", "wiki");
-			dockermod(0, "restore", tar(), "--start");
+			assertThat(shell("dockermod backups")).contains("burns on node3");
+			shell("dockermod restore wiki --at latest --replace");
 			assertThat(sh("db", "cat /data/file")).isEqualTo("rows");
 			dockermod(0, "backup", "wiki", "--live", "-o", tar() + ".2");
 		}
@@ -181,7 +170,10 @@ class CompleteBackupLabTests extends LabTests {
 	}
 
 	private String shell(String script) {
-		return Lab.execute(List.of("sh", "-ec", "cd \"$0\"; . ./backup.env; " + script, this.folder.toString()));
+		return Lab.execute(List.of("sh", "-ec", """
+				export RESTIC_REPOSITORY=$0/repository RESTIC_CACHE_DIR=$0/cache RESTIC_PASSWORD=test
+				export PATH=$PATH:$PWD/script DOCKERMOD_NODE=$1 DOCKERMOD_TOKEN=$2
+				""" + script, this.folder.toString(), node1.uri(), node1.token()));
 	}
 
 	private void deploy(String home, String compose) throws IOException {

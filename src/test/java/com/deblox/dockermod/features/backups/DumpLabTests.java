@@ -108,7 +108,7 @@ class DumpLabTests extends LabTests {
 				.isEqualTo("the-word first");
 			checkCopyIsIsolated();
 			assertThat(sh("books-db-1", "cat /tmp/log")).doesNotContain("ended", "abort", "error");
-			assertThat(dockermod(0, "projects").out()).containsPattern("books .* ago\n");
+			assertThat(dockermod(0, "projects").out()).containsPattern("books .* ago +-\n");
 			done(lab.docker("node1", "compose", "-p", "try", "down", "--volumes"));
 			assertThat(MoveLab.volumes("node1")).containsExactlyInAnyOrder("books-data", "books_exports",
 					"books_dockermod-files");

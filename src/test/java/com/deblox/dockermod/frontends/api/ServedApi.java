@@ -45,6 +45,9 @@ import com.deblox.dockermod.features.limits.ClusterUsage;
 import com.deblox.dockermod.features.moves.Evacuation;
 import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.moves.Rebalancer;
+import com.deblox.dockermod.features.nightly.CopyRemoval;
+import com.deblox.dockermod.features.nightly.JobLease;
+import com.deblox.dockermod.features.nightly.NightlyBackups;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
 import com.deblox.dockermod.features.secrets.Secrets;
@@ -122,6 +125,15 @@ public abstract class ServedApi {
 
 	@MockitoBean
 	public BackupRecords backupRecords;
+
+	@MockitoBean
+	NightlyBackups nightly;
+
+	@MockitoBean
+	JobLease jobLease;
+
+	@MockitoBean
+	CopyRemoval copyRemoval;
 
 	@MockitoBean
 	public Evacuation evacuation;

@@ -20,7 +20,21 @@ public interface LastBackups {
 	 * @param error the reason
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	public record Last(@Nullable String completed, @Nullable String failed, @Nullable String error) {
+	public record Last(@Nullable String completed, @Nullable String failed, @Nullable String error,
+			@Nullable LastRestore restore) {
+	}
+
+	/**
+	 * The last restores of a project's nightly backups.
+	 *
+	 * @param worked the time of the last one that has worked
+	 * @param failed the time of a later try that has failed
+	 * @param error the reason
+	 * @param untried what the last try has left out
+	 */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record LastRestore(@Nullable String worked, @Nullable String failed, @Nullable String error,
+			@Nullable String untried) {
 	}
 
 }

@@ -65,7 +65,7 @@ public final class DeployHistory {
 		return of(project).stream().filter((deploy) -> Objects.equals(deploy.number(), number)).findFirst();
 	}
 
-	Stream<Deploy> withFailed() {
+	public Stream<Deploy> withFailed() {
 		return this.map.copy()
 			.all()
 			.values()

@@ -1,0 +1,192 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.nodes.NodeService;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.ScopeType;
+
+/**
+ * {@code dockermod backups}: sets up, runs and lists the nightly backups.
+ */
+@Command(name = "backups", synopsisSubcommandLabel = "[COMMAND]",
+		description = "Saves all projects and the cluster in a restic repository each night. Without a command, it lists the backups there.",
+		exitCodeList = { "0:success", "1:the command failed, and nothing was saved", "2:wrong usage",
+				"3:no node answered", "4:some backups or tries have failed" },
+		footer = { "",
+				"On a host without a setup, RESTIC_REPOSITORY and RESTIC_PASSWORD name the repository. 'dockermod restore NAME --at TIME' restores one backup, and 'dockermod cluster restore' all of them." })
+public final class BackupsCommand implements Callable<Integer> {
+
+	public static final String REPOSITORY_HELP = "A repository of restic, such as sftp:backup@storage:/srv/restic or s3:s3.amazonaws.com/bucket";
+
+	public static final String PASSWORD_HELP = "The file with the password of the repository (default: RESTIC_PASSWORD, else the one that this host has)";
+
+	private static final String TIMER = "dockermod-nightly.timer";
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Option(names = { "-p", "--project" }, paramLabel = "PROJECT", description = "List only the backups with this name")
+	private @Nullable String name;
+
+	@Mixin
+	private ListOptions output = new ListOptions();
+
+	@Option(names = "--directory", paramLabel = "FOLDER", scope = ScopeType.INHERIT,
+			description = "The folder in which this host's node starts (default: /etc/dockermod)")
+	private Path directory = Path.of(JobSettings.FOLDER);
+
+	@Override
+	public Integer call() {
+		Listing listing = this.output.listing(false, "ID",
+				List.of("Kind", "Name", "Time", "Result", "Try", "Size", "ID"));
+		new Repository(settings(), this.parent).backups()
+			.stream()
+			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
+			.forEach((one) -> listing.row(one.subject().kind(), one.subject().title(), one.shownTime(),
+					one.value("result"), one.tried().isEmpty() ? Listing.NONE : one.tried(),
+					TextFormat.memory(one.size()), one.shortId()));
+		listing.print(this.parent.out());
+		return ExitStatus.SUCCESS;
+	}
+
+	private JobSettings settings() {
+		return JobSettings.of(this.directory, this.parent.environment()).withPassword(this.parent.environment());
+	}
+
+	@Command(
+			description = "Lets this host back up the cluster each night at 03:00. It creates the repository and prints its password, or opens an existing one. Repeat it to change the options.")
+	int setup(@Parameters(paramLabel = "REPOSITORY", description = REPOSITORY_HELP) String location,
+			@Option(names = "--password-file", paramLabel = "FILE",
+					description = PASSWORD_HELP) @Nullable Path passwordFile,
+			@Mixin JobOptions options) {
+		NightlyRoutes routes = new NightlyRoutes(this.parent);
+		String cluster = CliJson.text(routes.show(), "cluster");
+		DryRun.checkCreatable(this.directory);
+		JobSettings settings = options
+			.addTo(JobSettings.at(location, passwordFile, this.directory, this.parent.environment())
+				.with(JobSettings.TRY, false)
+				.with(JobSettings.LIVE, false));
+		if (options.dryRun) {
+			return say("This host would back up the cluster to " + settings + " each night, with the settings in "
+					+ settings.file() + ".");
+		}
+		settings = create(settings);
+		Repository repository = new Repository(settings, this.parent);
+		repository.checkBelongsTo(cluster, repository.snapshots());
+		settings.write();
+		routes.expect(true);
+		settings.localFolder()
+			.ifPresent((folder) -> this.parent.err()
+				.printNow(
+						"Warning: " + folder + " is lost with this host, unless it is mounted from another machine."));
+		say(settings.has(JobSettings.LIVE) ? "Containers keep running, so give each database its backup label."
+				: "A container that writes to data stops during its backup, unless it is a database with a backup label: 'dockermod backup PROJECT --stop --dry-run -o .' names them.");
+		return say(new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, true)
+				? "This host backs up the cluster each night at 03:00. To make the first backup now, run 'dockermod backups run'."
+				: "This host has no timer of the package, so let cron run 'dockermod backups run --unless-done' each night.");
+	}
+
+	/** Creates the repository unless it exists, and returns the settings that open it. */
+	private JobSettings create(JobSettings given) {
+		JobSettings settings = given.hasPassword() ? given : given.with(JobSettings.PASSWORD, UUID.randomUUID());
+		try {
+			new Repository(settings, this.parent).run("init");
+		}
+		catch (CommandException notCreated) {
+			// older versions of restic have one exit status for all failures
+			if (!given.hasPassword() && this.parent.environment().terminal()) {
+				say("No new repository was created. " + notCreated.getMessage());
+			}
+			try {
+				JobSettings existing = given.withPassword(this.parent.environment());
+				new Repository(existing, this.parent).run("cat", "config", "--no-lock");
+				return existing;
+			}
+			catch (CommandException notOpened) {
+				throw new CommandException(ExitStatus.FAILED, "The repository cannot be created. "
+						+ notCreated.getMessage() + "\nNor can an existing one be opened. " + notOpened.getMessage(),
+						notOpened);
+			}
+		}
+		say("Created the repository " + settings
+				+ ". Keep its address and its password outside the cluster: nobody can restore without them.");
+		say(given.hasPassword() ? "Its password is the one that this host was given."
+				: "Password: " + settings.variables().get(JobSettings.PASSWORD));
+		return settings;
+	}
+
+	@Command(
+			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options add to those of the setup.")
+	int run(@Mixin JobOptions options, @Option(names = "--unless-done",
+			description = "Do nothing if a run, as on a second host, has saved everything within the last 30 minutes") boolean unlessDone) {
+		NightlyJob job = new NightlyJob(this.parent, options.addTo(settings()));
+		return options.dryRun ? job.preview() : job.run(unlessDone);
+	}
+
+	@Command(
+			description = "Stops this host's nightly backup. The cluster expects none until a host runs one again. The repository and its settings stay.")
+	int disable(@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		NightlyRoutes routes = new NightlyRoutes(this.parent);
+		boolean isKnown = !CliJson.text(routes.show(), "cluster").isEmpty();
+		if (dryRun) {
+			return say("This host would make no nightly backup, and the cluster would expect none.");
+		}
+		boolean hadTimer = new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, false);
+		if (isKnown) {
+			routes.expect(false);
+		}
+		return say("The cluster expects no nightly backup"
+				+ (hadTimer ? ", and this host makes none." : ". Remove its job from cron."));
+	}
+
+	private int say(String line) {
+		this.parent.out().printNow(line);
+		return ExitStatus.SUCCESS;
+	}
+
+	/** The options that a setup stores for each run. */
+	static final class JobOptions {
+
+		@Option(names = "--try",
+				description = "Start each project's backup as an isolated copy, and remove that copy again")
+		private boolean tries;
+
+		@Option(names = "--live",
+				description = "Stop no container. The copy of a database without a backup label can be unusable")
+		private boolean live;
+
+		@Option(names = "--keep-weeks", paramLabel = "NUMBER",
+				description = "The weekly backups to keep, beside all of the last 7 days (default: as before, else 8)")
+		private @Nullable Integer weeks;
+
+		@Option(names = "--dry-run", description = DryRun.HELP)
+		private boolean dryRun;
+
+		JobSettings addTo(JobSettings settings) {
+			return settings.with(JobSettings.TRY, this.tries || settings.has(JobSettings.TRY))
+				.with(JobSettings.LIVE, this.live || settings.has(JobSettings.LIVE))
+				.with(JobSettings.WEEKS,
+						((this.weeks != null) ? settings.with(JobSettings.WEEKS, this.weeks) : settings).weeks());
+		}
+
+	}
+
+}

@@ -1,0 +1,186 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.PrivateFiles;
+import com.deblox.dockermod.cli.output.TextFormat;
+import com.deblox.dockermod.server.security.SecretFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The repository and the options of this host's nightly backup, as variables. Only root
+ * can read their file, which a shell can source to run restic by hand.
+ *
+ * @param folder the folder in which this host's node starts
+ */
+public record JobSettings(Path folder, Map<String, String> variables) {
+
+	static final String FOLDER = "/etc/dockermod";
+
+	static final String TRY = "BACKUP_TRY";
+
+	static final String LIVE = "BACKUP_LIVE";
+
+	static final String WEEKS = "BACKUP_KEEP_WEEKS";
+
+	static final String PASSWORD = "RESTIC_PASSWORD";
+
+	private static final String REPOSITORY = "RESTIC_REPOSITORY";
+
+	private static final String FILE = "nightly.env";
+
+	/** The variables of restic and of its kinds of storage. */
+	private static final Pattern OF_RESTIC = Pattern
+		.compile("(RESTIC|AWS|B2|AZURE|GOOGLE|OS|ST|RCLONE)_\\w+|(?i:(https?|no)_proxy)");
+
+	private static final Pattern LINE = Pattern.compile("export (\\w+)='(.*)'");
+
+	private static final String QUOTE = "'\\''";
+
+	/** Reads this host's file. Without one, the variables of the process count. */
+	static JobSettings of(Path folder, CliEnvironment environment) {
+		boolean isGiven = environment.variable(REPOSITORY) != null && !Files.isReadable(folder.resolve(FILE));
+		Map<String, String> variables = isGiven ? given(environment) : read(folder.resolve(FILE));
+		if (!variables.containsKey(REPOSITORY)) {
+			throw new CommandException(ExitStatus.FAILED,
+					"This host has no repository for backups: run 'dockermod backups setup REPOSITORY', or set "
+							+ REPOSITORY + " and " + PASSWORD);
+		}
+		return new JobSettings(folder, variables);
+	}
+
+	/** Names a repository. The variables of the process override those of the file. */
+	public static JobSettings at(String repository, @Nullable Path passwordFile, Path folder,
+			CliEnvironment environment) {
+		Map<String, String> variables = read(folder.resolve(FILE));
+		Map<String, String> given = given(environment);
+		if (new JobSettings(folder, given).hasPassword()) {
+			variables.keySet().removeIf((name) -> name.startsWith(PASSWORD));
+		}
+		variables.putAll(given);
+		variables.remove(REPOSITORY + "_FILE");
+		// the job starts in another working directory
+		variables.put(REPOSITORY, repository.matches("(?!local:)\\w+:.*") ? repository
+				: Path.of(repository.replaceFirst("^local:", "")).toAbsolutePath().normalize().toString());
+		String file = (passwordFile != null) ? passwordFile.toString() : variables.get(PASSWORD + "_FILE");
+		if (file != null) {
+			variables.keySet().removeIf((name) -> name.startsWith(PASSWORD));
+			try {
+				variables.put(PASSWORD, SecretFile.read(Path.of(file)).strip());
+			}
+			catch (IOException ex) {
+				throw new CommandException(ExitStatus.USAGE, "The password's file is " + file + ", " + ex.getMessage()
+						+ ": name a file with the password of the repository", ex);
+			}
+		}
+		return new JobSettings(folder, variables);
+	}
+
+	private static Map<String, String> given(CliEnvironment environment) {
+		Map<String, String> variables = new TreeMap<>(environment.env());
+		variables.entrySet().removeIf((one) -> one.getValue().isEmpty() || !OF_RESTIC.matcher(one.getKey()).matches());
+		return variables;
+	}
+
+	private static Map<String, String> read(Path file) {
+		Map<String, String> variables = new TreeMap<>();
+		try {
+			for (String line : Files.notExists(file) ? List.<String>of() : SecretFile.lines(file)) {
+				Matcher parts = LINE.matcher(line);
+				if (!parts.matches()) {
+					throw new CommandException(ExitStatus.FAILED,
+							file + " has a line in an unknown form: write each one as export NAME='value'");
+				}
+				variables.put(parts.group(1), parts.group(2).replace(QUOTE, "'"));
+			}
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					"This command needs " + file + ", " + ex.getMessage() + ": run it as root, as with sudo", ex);
+		}
+		return variables;
+	}
+
+	JobSettings with(String name, Object value) {
+		Map<String, String> changed = new TreeMap<>(this.variables);
+		changed.put(name, value.toString());
+		return new JobSettings(this.folder, changed);
+	}
+
+	boolean has(String option) {
+		return Boolean.parseBoolean(this.variables.get(option));
+	}
+
+	int weeks() {
+		String weeks = this.variables.getOrDefault(WEEKS, "8");
+		if (!weeks.matches("\\d{1,4}")) {
+			throw new CommandException(ExitStatus.USAGE, "--keep-weeks is " + weeks + ": use a number from 0 to 9999");
+		}
+		return Integer.parseInt(weeks);
+	}
+
+	boolean hasPassword() {
+		return this.variables.keySet().stream().anyMatch((name) -> name.startsWith(PASSWORD));
+	}
+
+	/** Asks for the password at a terminal, unless it is known. */
+	public JobSettings withPassword(CliEnvironment environment) {
+		if (hasPassword()) {
+			return this;
+		}
+		char[] typed = environment.readPassword("The password of " + this + ": ");
+		if (typed == null || typed.length == 0) {
+			throw new CommandException(ExitStatus.USAGE,
+					"The repository needs its password: name a file with --password-file, or set " + PASSWORD);
+		}
+		return with(PASSWORD, String.valueOf(typed));
+	}
+
+	/** Returns the folder of a repository that lies on this host. */
+	Optional<Path> localFolder() {
+		return Optional.of(this.variables.getOrDefault(REPOSITORY, "").replaceFirst("^local:", ""))
+			.filter((path) -> !path.matches("\\w+:.*"))
+			.map(Path::of);
+	}
+
+	public Path file() {
+		return this.folder.resolve(FILE);
+	}
+
+	public void write() {
+		StringBuilder text = new StringBuilder(
+				"# Written by 'dockermod backups setup'. To run restic by hand, first run: . " + file() + "\n");
+		this.variables.forEach((name, value) -> {
+			if (value.contains("\n")) {
+				throw new CommandException(ExitStatus.USAGE,
+						name + " has a line break: remove it, or unset the variable");
+			}
+			text.append("export ").append(name).append("='").append(value.replace("'", QUOTE)).append("'\n");
+		});
+		try {
+			PrivateFiles.replace(file(), text.toString());
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, file() + " cannot be written (" + TextFormat.reason(ex)
+					+ "): run the command as root, on a host with the package", ex);
+		}
+	}
+
+	/** Names the repository, without the credentials that its URL can have. */
+	@Override
+	public String toString() {
+		return this.variables.getOrDefault(REPOSITORY, "").replaceFirst("//[^/]*:[^/]*@", "//");
+	}
+
+}

@@ -1,0 +1,165 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.containers.ArchiveSubject;
+import com.deblox.dockermod.cli.containers.BackupDownload;
+import com.deblox.dockermod.cli.containers.BackupSeries;
+import com.deblox.dockermod.cli.output.CliJson;
+
+/**
+ * One run of the nightly backup: the archives, the cluster's part, the removal of old
+ * backups, and the tries. Each step runs also if the one before has failed.
+ */
+final class NightlyJob implements BackupSeries.Destination {
+
+	/** The timers of two hosts fire within this time of each other. */
+	private static final Duration RECENT = Duration.ofMinutes(30);
+
+	private final DockerModCommand command;
+
+	private final JobSettings settings;
+
+	private final Repository repository;
+
+	private final NightlyRoutes routes;
+
+	private final List<StoredBackup> stored = new ArrayList<>();
+
+	private final List<String> errors = new ArrayList<>();
+
+	private String cluster = "";
+
+	NightlyJob(DockerModCommand command, JobSettings settings) {
+		this.command = command;
+		this.settings = settings;
+		this.repository = new Repository(settings, command);
+		this.routes = new NightlyRoutes(command);
+	}
+
+	int preview() {
+		ownSnapshots();
+		int status = series(true).status();
+		this.command.out().printNow("These backups, and that of the cluster, would go to " + this.repository + ".");
+		return status;
+	}
+
+	/** Returns the exit status. */
+	int run(boolean unlessDone) {
+		Instant since = unlessDone ? this.command.environment().clock().instant().minus(RECENT) : Instant.MAX;
+		return this.routes.alone(() -> {
+			try {
+				List<StoredBackup> before = ownSnapshots();
+				// a snapshot from a clock that was wrong must not end all later backups
+				Instant until = this.command.environment().clock().instant().plus(RECENT);
+				if (before.stream()
+					.anyMatch((one) -> one.tags().contains(StoredBackup.ALL) && one.time().isAfter(since)
+							&& one.time().isBefore(until))) {
+					this.command.out().printNow("Another run has just saved everything in " + this.repository + ".");
+					return ExitStatus.SUCCESS;
+				}
+				return save(before);
+			}
+			catch (CommandException ex) {
+				attempt("The cluster does not know of this failure", () -> this.routes.reportNight(ex.getMessage()));
+				throw ex;
+			}
+		});
+	}
+
+	private List<StoredBackup> ownSnapshots() {
+		String id = CliJson.text(this.routes.show(), "cluster");
+		List<StoredBackup> snapshots = this.repository.snapshots();
+		this.repository.checkBelongsTo(id, snapshots);
+		return snapshots;
+	}
+
+	private int save(List<StoredBackup> before) {
+		this.cluster = CliJson.text(this.routes.expect(true), "cluster");
+		attempt("The copy of an earlier try is not removed",
+				() -> this.routes.ask("DELETE", NightlyRoutes.path("copy"), null));
+		this.repository.awaitUnlocked();
+		BackupSeries.Result series = series(false);
+		this.errors.addAll(series.errors());
+		if (!series.lacking().isEmpty()) {
+			this.errors.add("No complete backup was made of "
+					+ series.lacking().stream().map(ArchiveSubject::title).collect(Collectors.joining(", ")));
+		}
+		List<StoredBackup> complete = this.stored.stream().filter(StoredBackup::isComplete).toList();
+		attempt("The cluster's secrets, tokens and certificates are not saved", () -> saveCluster(series, before));
+		attempt("The old backups are not removed", () -> this.repository.tidy(before));
+		this.routes.reportNight(String.join(". ", this.errors));
+		boolean haveWorked = !this.settings.has(JobSettings.TRY)
+				|| new BackupTries(this.command, this.repository).run(complete);
+		return (this.errors.isEmpty() && haveWorked) ? ExitStatus.SUCCESS
+				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
+	}
+
+	private BackupSeries.Result series(boolean dryRun) {
+		return new BackupSeries(this.command,
+				(path) -> path.with(this.settings.has(JobSettings.LIVE) ? "live" : "stop", true), this)
+			.run(dryRun);
+	}
+
+	private void saveCluster(BackupSeries.Result series, List<StoredBackup> before) {
+		Set<ArchiveSubject> subjects = new LinkedHashSet<>(series.subjects());
+		if (!series.errors().isEmpty()) {
+			// the projects of a lost host still belong to the cluster
+			before.reversed()
+				.stream()
+				.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
+				.findFirst()
+				.ifPresent((last) -> subjects.addAll(ClusterBackup.read(this.repository, last).subjects()));
+		}
+		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster)) {
+			upload.open()
+				.write(ClusterBackup.collect(this.command, this.settings.folder(), subjects)
+					.json()
+					.toString()
+					.getBytes(StandardCharsets.UTF_8));
+			upload.commit(this.errors.isEmpty() ? List.of(StoredBackup.COMPLETE, StoredBackup.ALL)
+					: List.of(StoredBackup.COMPLETE));
+			this.stored.add(upload.stored());
+		}
+		catch (IOException ex) {
+			throw Repository.failure(ex);
+		}
+		this.command.out()
+			.printNow("The cluster's secrets, tokens and certificates are saved in " + this.repository + ".");
+	}
+
+	private void attempt(String consequence, Runnable step) {
+		try {
+			step.run();
+		}
+		catch (CommandException ex) {
+			this.errors.add(consequence + ". " + ex.getMessage());
+			this.command.err().printNow("Error: " + this.errors.getLast());
+		}
+	}
+
+	@Override
+	public String fileOf(ArchiveSubject subject) {
+		return StoredBackup.fileOf(subject);
+	}
+
+	@Override
+	public BackupDownload.Archive store(ArchiveSubject subject, BackupDownload download, String file) {
+		Upload upload = new Upload(this.repository, subject, this.cluster);
+		BackupDownload.Archive archive = download.to(upload);
+		this.stored.add(upload.stored());
+		return archive;
+	}
+
+}

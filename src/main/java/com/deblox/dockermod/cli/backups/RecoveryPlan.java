@@ -1,0 +1,135 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.containers.ArchiveSubject;
+import com.deblox.dockermod.cli.output.CliJson;
+
+/**
+ * The backups from which a cluster comes back.
+ *
+ * @param snapshot the snapshot of the cluster's part
+ * @param backups the last complete backup of each subject to restore
+ * @param missing the subjects that have none
+ * @param leftOut the backups of what the cluster no longer had, and of what the user
+ * skips
+ * @param containers those that ran outside projects, and have no archive of their own
+ */
+record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBackup> backups,
+		List<ArchiveSubject> missing, List<StoredBackup> leftOut, List<ArchiveSubject> containers) {
+
+	static RecoveryPlan of(Repository repository, String at, List<String> skipped, Clock clock) {
+		Map<ArchiveSubject, List<StoredBackup>> all = repository.backups()
+			.stream()
+			.collect(Collectors.groupingBy(StoredBackup::subject, LinkedHashMap::new, Collectors.toList()));
+		StoredBackup snapshot = StoredBackup.choose(all.getOrDefault(StoredBackup.CLUSTER, List.of()), at, clock)
+			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, repository
+					+ " has no backup of a cluster for --at " + at + ": 'dockermod backups' lists what it has"));
+		all.remove(StoredBackup.CLUSTER);
+		ClusterBackup cluster = ClusterBackup.read(repository, snapshot);
+		List<ArchiveSubject> existed = cluster.subjects();
+		List<ArchiveSubject> subjects = Stream.concat(existed.stream(), all.keySet().stream()).distinct().toList();
+		List<ArchiveSubject> containers = cluster.json()
+			.path("containers")
+			.propertyNames()
+			.stream()
+			.filter((name) -> existed.stream()
+				.noneMatch((one) -> one.kind().equals("container") && one.name().equals(name)))
+			.map((name) -> new ArchiveSubject("container", name, "", ""))
+			.toList();
+		List<ArchiveSubject> unwanted = skipped.stream()
+			.map((name) -> find(name, Stream.concat(subjects.stream(), containers.stream()).toList()))
+			.toList();
+		RecoveryPlan plan = new RecoveryPlan(snapshot, cluster, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+				containers.stream().filter((one) -> !unwanted.contains(one)).toList());
+		for (ArchiveSubject subject : subjects) {
+			boolean isWanted = !unwanted.contains(subject);
+			StoredBackup backup = StoredBackup
+				.choose(all.getOrDefault(subject, List.of()),
+						List.of(snapshot.id(), snapshot.shortId()).contains(at) ? snapshot.shownTime() : at, clock)
+				.orElse(null);
+			if (backup != null) {
+				// a job that has died saved no cluster's part after its archives
+				((isWanted && (existed.contains(subject) || backup.time().isAfter(snapshot.time()))) ? plan.backups
+						: plan.leftOut)
+					.add(backup);
+			}
+			else if (isWanted && existed.contains(subject)) {
+				plan.missing.add(subject);
+			}
+		}
+		return plan;
+	}
+
+	/** Finds the one subject that --skip means. That of a user needs its owner. */
+	static ArchiveSubject find(String name, List<ArchiveSubject> subjects) {
+		List<ArchiveSubject> similar = subjects.stream().filter((one) -> one.isCalled(name)).toList();
+		List<ArchiveSubject> named = similar.stream()
+			.filter((one) -> one.owner().isEmpty() || !one.name().equals(name))
+			.toList();
+		if (named.size() != 1) {
+			throw new CommandException(ExitStatus.USAGE, "--skip " + name + (similar.isEmpty()
+					? " matches no backup: --dry-run lists the names" : " is not the whole name: write "
+							+ similar.stream().map(RecoveryPlan::skipOption).collect(Collectors.joining(" or "))));
+		}
+		return named.getFirst();
+	}
+
+	static String skipOption(ArchiveSubject subject) {
+		return "--skip '" + subject.kind() + " " + subject.title() + "'";
+	}
+
+	List<String> ingressHosts() {
+		return CliJson.texts(this.cluster.json(), "ingressHosts");
+	}
+
+	/**
+	 * Gives each old host a new one, so that what shared a host does so again: the chosen
+	 * one, else the one with its name, else that of an earlier run, else the one that
+	 * gets the least data.
+	 */
+	Map<String, String> assign(List<String> hosts, Map<String, String> chosen, Map<String, String> earlier) {
+		Map<String, Long> sizes = new TreeMap<>();
+		Stream.concat(CliJson.texts(this.cluster.json(), "hosts").stream(), ingressHosts().stream())
+			.forEach((old) -> sizes.put(old, 1L));
+		this.backups.forEach((backup) -> sizes.merge(backup.value("host"), backup.size(), Long::sum));
+		if (hosts.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED,
+					"No node takes containers: 'dockermod doctor' says how to fix that");
+		}
+		if (!sizes.keySet().containsAll(chosen.keySet()) || !hosts.containsAll(chosen.values())) {
+			throw new CommandException(ExitStatus.USAGE, "--on names an unknown host: write OLD=NEW, with one of "
+					+ sizes.keySet() + " and one of " + hosts);
+		}
+		Map<String, String> assigned = new TreeMap<>(chosen);
+		hosts.stream().filter(sizes::containsKey).forEach((same) -> assigned.putIfAbsent(same, same));
+		earlier.forEach((old, next) -> {
+			if (sizes.containsKey(old) && hosts.contains(next)) {
+				assigned.putIfAbsent(old, next);
+			}
+		});
+		Comparator<String> byLoad = Comparator.comparingLong((host) -> sizes.entrySet()
+			.stream()
+			.filter((old) -> host.equals(assigned.get(old.getKey())))
+			.mapToLong(Map.Entry::getValue)
+			.sum());
+		sizes.entrySet()
+			.stream()
+			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+			.forEachOrdered((old) -> assigned.putIfAbsent(old.getKey(),
+					Collections.min(hosts, byLoad.thenComparing(Comparator.naturalOrder()))));
+		return assigned;
+	}
+
+}

@@ -1,0 +1,186 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.TextFormat;
+
+/**
+ * The backups in a restic repository. Reads take no lock, so they also work with
+ * read-only credentials, and after a host has burned with its lock.
+ */
+final class Repository {
+
+	/** restic takes the lock of another host for stale after 30 minutes. */
+	private static final Duration LOCK_TIME = Duration.ofMinutes(35);
+
+	private static final Duration POLL = Duration.ofSeconds(5);
+
+	private final JobSettings settings;
+
+	private final DockerModCommand command;
+
+	private Duration patience = LOCK_TIME;
+
+	Repository(JobSettings settings, DockerModCommand command) {
+		this.settings = settings;
+		this.command = command;
+	}
+
+	Restic start(List<String> arguments) throws IOException {
+		return new Restic(this.settings, this.command.environment(), arguments);
+	}
+
+	String run(String... arguments) {
+		try (Restic restic = start(List.of(arguments))) {
+			return restic.finish();
+		}
+		catch (IOException ex) {
+			throw failure(ex);
+		}
+	}
+
+	static CommandException failure(IOException cause) {
+		return new CommandException(ExitStatus.FAILED, String.valueOf(cause.getMessage()), cause);
+	}
+
+	/** Runs a command that needs the repository for itself. */
+	void runAlone(String... arguments) {
+		try {
+			run(arguments);
+		}
+		catch (CommandException ex) {
+			awaitUnlocked();
+			run(arguments);
+		}
+	}
+
+	/** Removes the locks of dead processes, and waits for the others. */
+	void awaitUnlocked() {
+		for (int round = 0; !run("list", "locks", "--no-lock").isBlank(); round++) {
+			if (round == 1) {
+				this.command.err().printNow("Waiting for another restic, which has locked " + this + " …");
+			}
+			if (round > 0) {
+				if (!this.patience.isPositive()) {
+					throw new CommandException(ExitStatus.FAILED, "Another restic keeps " + this
+							+ " locked: end it, or give the cluster a repository of its own");
+				}
+				this.patience = this.patience.minus(POLL);
+				LockSupport.parkNanos(POLL.toNanos());
+			}
+			run("unlock");
+		}
+	}
+
+	/** Returns the snapshots of DockerMod, also unfinished ones, the oldest first. */
+	List<StoredBackup> snapshots() {
+		return CliJson.read(run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS))
+			.valueStream()
+			.map(StoredBackup::of)
+			.filter((one) -> !one.value("cluster").isEmpty())
+			.sorted(Comparator.comparing(StoredBackup::time))
+			.toList();
+	}
+
+	List<StoredBackup> backups() {
+		return snapshots().stream().filter(StoredBackup::hasResult).toList();
+	}
+
+	/**
+	 * The empty projects of a new cluster must not displace the backups of a lost one.
+	 */
+	void checkBelongsTo(String cluster, List<StoredBackup> snapshots) {
+		if (snapshots.stream().anyMatch((one) -> !one.value("cluster").equals(cluster))) {
+			throw new CommandException(ExitStatus.FAILED, this
+					+ " has the backups of another cluster: bring that one back with 'dockermod cluster restore', or choose another repository");
+		}
+	}
+
+	void noteTry(StoredBackup backup, String result) {
+		runAlone("tag", "--add", StoredBackup.tag("try", result), backup.id());
+		if (backups().stream().noneMatch((one) -> one.mark().equals(backup.mark()) && one.tried().equals(result))) {
+			throw new CommandException(ExitStatus.FAILED,
+					"restic has not tagged the backup " + backup.shortId() + ": check that " + this + " has room");
+		}
+	}
+
+	InputStream open(StoredBackup backup) {
+		try {
+			return start(List.of("dump", "--no-lock", backup.id(), backup.file()));
+		}
+		catch (IOException ex) {
+			throw failure(ex);
+		}
+	}
+
+	/**
+	 * Forgets old backups. restic counts from the newest snapshot of each file, so only
+	 * complete backups of the same subject displace a complete one. The last one that has
+	 * passed a try stays, too.
+	 * @param before the snapshots of earlier jobs, the oldest first
+	 */
+	void tidy(List<StoredBackup> before) {
+		// a copy that has run proves more than the checksums of a later backup
+		Map<String, String> proven = new TreeMap<>();
+		before.stream()
+			.filter((one) -> List.of(StoredBackup.WORKED, StoredBackup.VERIFIED).contains(one.tried()))
+			.sorted(Comparator.comparing((one) -> one.tried().equals(StoredBackup.WORKED)))
+			.forEachOrdered((one) -> proven.put(one.file(), "--keep-tag=" + one.mark()));
+		for (String result : List.of(StoredBackup.COMPLETE, StoredBackup.INCOMPLETE)) {
+			runAlone(Stream.concat(
+					Stream.of("forget", "--tag", StoredBackup.OURS + "," + result, "--group-by", "paths", "--keep-last",
+							"1", "--keep-within", "7d", "--keep-weekly", String.valueOf(this.settings.weeks())),
+					proven.values().stream())
+				.toArray(String[]::new));
+		}
+		// their jobs have died
+		before.stream().filter((one) -> !one.hasResult()).forEach((one) -> runAlone("forget", one.id()));
+		runAlone("prune");
+	}
+
+	/** Fails if a disk of this host to which restic writes is nearly full. */
+	void checkRoom() throws IOException {
+		CliEnvironment environment = this.command.environment();
+		Optional<Path> cache = Stream.of("RESTIC_CACHE_DIR", "XDG_CACHE_HOME", "HOME")
+			.flatMap((name) -> Stream
+				.ofNullable(this.settings.variables().getOrDefault(name, environment.variable(name))))
+			.findFirst()
+			.map(Path::of);
+		for (File folder : Stream.concat(this.settings.localFolder().stream(), cache.stream())
+			.map(Path::toFile)
+			.toList()) {
+			if (folder.getTotalSpace() > 0 && folder.getUsableSpace() < reserveOf(folder.getTotalSpace())) {
+				throw new IOException("The backup would fill the disk of " + folder + ", which has only "
+						+ TextFormat.memory(folder.getUsableSpace())
+						+ " left: free some space, or choose a repository elsewhere");
+			}
+		}
+	}
+
+	/** Returns the bytes that a job leaves free on a disk. */
+	static long reserveOf(long total) {
+		return Math.clamp(total / 20, 256L << 20, 5L << 30);
+	}
+
+	@Override
+	public String toString() {
+		return this.settings.toString();
+	}
+
+}

@@ -1,0 +1,87 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.containers.BackupInput;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * Gives {@code dockermod restore} its archive: a file, or a nightly backup.
+ */
+public final class RestoreSource {
+
+	@Option(names = "--at", paramLabel = "TIME",
+			description = "FILE is a name that 'dockermod backups' lists. Take its last complete backup up to this time: latest, 2026-01-31T03:00:00Z, or 2d for two days ago. An id takes exactly that backup")
+	private @Nullable String at;
+
+	private @Nullable StoredBackup chosen;
+
+	public <T> T read(Path file, DockerModCommand command, BackupInput.Reader<T> reader) {
+		String at = this.at;
+		CliEnvironment environment = command.environment();
+		if (at == null) {
+			return BackupInput.read(file, environment, reader);
+		}
+		Repository repository = new Repository(
+				JobSettings.of(Path.of(JobSettings.FOLDER), environment).withPassword(environment), command);
+		if (this.chosen == null) {
+			this.chosen = choose(repository.backups(), file.toString(), at, environment.clock());
+			command.out()
+				.printNow("Reading the backup of " + this.chosen.subject().title() + " from " + this.chosen.shownTime()
+						+ ".");
+		}
+		return BackupInput.read(repository.open(this.chosen), reader);
+	}
+
+	static StoredBackup choose(List<StoredBackup> all, String name, String at, Clock clock) {
+		List<StoredBackup> named = all.stream()
+			.filter((one) -> one.subject().isCalled(name) && !one.subject().equals(StoredBackup.CLUSTER))
+			.toList();
+		List<StoredBackup> found = named.stream()
+			.collect(Collectors.groupingBy(StoredBackup::subject))
+			.values()
+			.stream()
+			.flatMap((backups) -> StoredBackup.choose(backups, at, clock).stream())
+			.toList();
+		if (found.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED, "The repository has no complete backup of " + name
+					+ " for --at " + at + ": 'dockermod backups' lists the names, times and ids");
+		}
+		// a time without a backup must not choose the project of another owner
+		if (found.size() > 1
+				|| (!StoredBackup.isId(at) && named.stream().map(StoredBackup::subject).distinct().count() > 1)) {
+			throw new CommandException(ExitStatus.FAILED,
+					"Several backups have the name " + name + ": choose "
+							+ found.stream()
+								.map((one) -> "--at " + one.shortId() + " for the " + one.subject().kind() + " "
+										+ one.subject().title())
+								.sorted()
+								.collect(Collectors.joining(", or "))
+							+ ". 'dockermod backups' lists the others");
+		}
+		return found.getFirst();
+	}
+
+	/** Tells the cluster that a whole project runs from a nightly backup. */
+	public void worked(DockerModCommand command) {
+		try {
+			if (this.chosen != null) {
+				new NightlyRoutes(command).reportRestore(this.chosen.subject(), true, "", "");
+			}
+		}
+		catch (CommandException ex) {
+			command.err()
+				.printNow("Warning: The restore has worked, but the list of projects does not show it. "
+						+ ex.getMessage());
+		}
+	}
+
+}

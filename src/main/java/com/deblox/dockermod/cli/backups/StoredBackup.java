@@ -1,0 +1,139 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+import com.deblox.dockermod.cli.containers.ArchiveSubject;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.TextFormat;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A snapshot in the repository. It has one file, and tags such as {@code name=shop} that
+ * describe it.
+ */
+record StoredBackup(String id, Instant time, String file, List<String> tags) {
+
+	/** Marks the snapshots that the job may forget. */
+	static final String OURS = "dockermod";
+
+	static final String COMPLETE = "result=complete";
+
+	static final String INCOMPLETE = "result=incomplete";
+
+	/** The archive has the compose files. */
+	static final String STARTS = "starts";
+
+	/** Marks the cluster's part of a night in which all backups were complete. */
+	static final String ALL = "all-complete";
+
+	/** The result of a try whose copy has run. */
+	static final String WORKED = "worked";
+
+	/** The result of a try that could only compare the checksums. */
+	static final String VERIFIED = "verified";
+
+	static final String FAILED = "failed";
+
+	static final ArchiveSubject CLUSTER = new ArchiveSubject("cluster", "cluster", "", "");
+
+	static StoredBackup of(JsonNode snapshot) {
+		return new StoredBackup(CliJson.text(snapshot, "id"),
+				OffsetDateTime.parse(CliJson.text(snapshot, "time")).toInstant(), snapshot.at("/paths/0").asString(""),
+				CliJson.texts(snapshot, "tags"));
+	}
+
+	/** Each file has its own history, so no two subjects may get the same name. */
+	static String fileOf(ArchiveSubject subject) {
+		return subject.equals(CLUSTER) ? "cluster.json"
+				: (subject.isProject() ? "" : subject.kind() + "=") + encode(subject.name())
+						+ (subject.owner().isEmpty() ? "" : "~" + encode(subject.owner()))
+						+ (subject.from().isEmpty() ? "" : "@" + encode(subject.from())) + ".tar";
+	}
+
+	static String tag(String name, Object value) {
+		return name + "=" + encode(value.toString());
+	}
+
+	private static String encode(String text) {
+		return URLEncoder.encode(text, StandardCharsets.UTF_8);
+	}
+
+	List<String> values(String name) {
+		return this.tags.stream()
+			.filter((tag) -> tag.startsWith(name + "="))
+			.map((tag) -> URLDecoder.decode(tag.substring(name.length() + 1), StandardCharsets.UTF_8))
+			.toList();
+	}
+
+	String value(String name) {
+		return values(name).stream().findFirst().orElse("");
+	}
+
+	ArchiveSubject subject() {
+		return new ArchiveSubject(value("kind"), value("name"), value("owner"), value("from"));
+	}
+
+	long size() {
+		return Long.parseLong("0" + value("size"));
+	}
+
+	/** Without a result, its job has died or still runs, and the file can be cut off. */
+	boolean hasResult() {
+		return !value("result").isEmpty();
+	}
+
+	boolean isComplete() {
+		return this.tags.contains(COMPLETE);
+	}
+
+	/** Returns the result of its try, or an empty string. */
+	String tried() {
+		return value("try");
+	}
+
+	/** Returns the tag that only this snapshot has. Its id changes with its tags. */
+	String mark() {
+		return tag("upload", value("upload"));
+	}
+
+	boolean starts() {
+		return this.tags.contains(STARTS);
+	}
+
+	static boolean isId(String at) {
+		return at.matches("[0-9a-f]{8}|[0-9a-f]{64}");
+	}
+
+	String shortId() {
+		return this.id.substring(0, 8);
+	}
+
+	String shownTime() {
+		return this.time.truncatedTo(ChronoUnit.SECONDS).toString();
+	}
+
+	/**
+	 * Chooses among the backups of one subject. Only its id chooses an incomplete one.
+	 * @param at {@code latest}, an id, or the latest time
+	 */
+	static Optional<StoredBackup> choose(List<StoredBackup> backups, String at, Clock clock) {
+		if (isId(at)) {
+			return backups.stream().filter((one) -> one.id().startsWith(at)).findFirst();
+		}
+		double limit = at.equals("latest") ? Double.MAX_VALUE
+				: Double.parseDouble(TextFormat.epochSeconds("--at", at, clock));
+		return backups.stream()
+			.filter((one) -> one.isComplete() && (double) one.time().getEpochSecond() <= limit)
+			.max(Comparator.comparing(StoredBackup::time));
+	}
+
+}

@@ -1,0 +1,148 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.containers.ArchiveSubject;
+import com.deblox.dockermod.cli.containers.BackupDownload;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Streams one file into a new snapshot, and then gives that snapshot its result.
+ */
+final class Upload implements BackupDownload.Store {
+
+	private static final int CHECKED_BYTES = 4 << 20;
+
+	private final Repository repository;
+
+	private final ArchiveSubject subject;
+
+	private final String cluster;
+
+	/** Finds the snapshot again, whose id changes with its tags. */
+	private final String mark = StoredBackup.tag("upload", UUID.randomUUID().toString().substring(24));
+
+	private @Nullable Restic restic;
+
+	private long size;
+
+	private @Nullable StoredBackup stored;
+
+	Upload(Repository repository, ArchiveSubject subject, String cluster) {
+		this.repository = repository;
+		this.subject = subject;
+		this.cluster = cluster;
+	}
+
+	@Override
+	public OutputStream open() throws IOException {
+		this.repository.checkRoom();
+		return new OutputStream() {
+			@Override
+			public void write(int one) throws IOException {
+				write(new byte[] { (byte) one });
+			}
+
+			@Override
+			public void write(byte[] bytes, int offset, int length) throws IOException {
+				send(bytes, offset, length);
+			}
+		};
+	}
+
+	/** restic starts with the first bytes, so a refused backup leaves no lock. */
+	private void send(byte[] bytes, int offset, int length) throws IOException {
+		if (this.restic == null) {
+			List<String> tags = new ArrayList<>(
+					List.of(StoredBackup.OURS, StoredBackup.tag("cluster", this.cluster), this.mark));
+			this.subject.toJson().forEachEntry((name, value) -> tags.add(StoredBackup.tag(name, value.asString())));
+			tags.removeIf((tag) -> tag.endsWith("="));
+			this.restic = this.repository.start(List.of("backup", "--json", "--stdin", "--stdin-filename",
+					StoredBackup.fileOf(this.subject), "--tag", String.join(",", tags)));
+		}
+		if (this.size / CHECKED_BYTES != (this.size + length) / CHECKED_BYTES) {
+			this.repository.checkRoom();
+		}
+		this.size += length;
+		try {
+			this.restic.input().write(bytes, offset, length);
+		}
+		catch (IOException ex) {
+			// throws restic's own error, if it has one
+			this.restic.finish();
+			throw ex;
+		}
+	}
+
+	@Override
+	public void commit(BackupDownload.Archive archive) throws IOException {
+		JsonNode manifest = archive.manifest();
+		List<String> tags = new ArrayList<>(
+				List.of(archive.errors().isEmpty() ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE,
+						StoredBackup.tag("host", CliJson.text(manifest, "dockerInstance"))));
+		if (this.subject.isProject() && manifest.has("project")) {
+			tags.add(StoredBackup.STARTS);
+		}
+		manifest.path("volumes")
+			.forEach((volume) -> tags.add(StoredBackup.tag("volume", CliJson.text(volume, "Name"))));
+		commit(tags);
+	}
+
+	void commit(List<String> tags) throws IOException {
+		JsonNode summary = CliJson.read(Objects.requireNonNull(this.restic)
+			.finish()
+			.lines()
+			.filter((line) -> line.startsWith("{"))
+			.reduce("{}", (before, last) -> last));
+		String id = CliJson.text(summary, "snapshot_id");
+		try {
+			if (!id.isEmpty() && summary.path("total_bytes_processed").asLong(-1) == this.size) {
+				this.repository.runAlone("tag", "--add",
+						String.join(",", tags) + "," + StoredBackup.tag("size", this.size), id);
+				// 'restic tag' also ends with status 0 if it could not change the
+				// snapshot
+				this.stored = this.repository.backups()
+					.stream()
+					.filter((one) -> one.tags().contains(this.mark))
+					.findFirst()
+					.orElse(null);
+			}
+		}
+		catch (CommandException ex) {
+			throw new IOException(ex.getMessage(), ex);
+		}
+		if (this.stored == null) {
+			throw new IOException("restic has not stored the whole backup in " + this.repository
+					+ ": check that it has room, and that this host may write there");
+		}
+	}
+
+	StoredBackup stored() {
+		return Objects.requireNonNull(this.stored);
+	}
+
+	@Override
+	public void close() {
+		if (this.restic != null) {
+			this.restic.close();
+			try {
+				this.repository.checkRoom();
+			}
+			catch (IOException full) {
+				// one archive that is too large must leave room for the next ones
+				if (this.stored == null) {
+					this.repository.runAlone("prune");
+				}
+			}
+		}
+	}
+
+}

@@ -1,0 +1,178 @@
+package com.deblox.dockermod.cli.nodes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.base.docker.HostAddress;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.PrivateFiles;
+import com.deblox.dockermod.cli.backups.BackupsCommand;
+import com.deblox.dockermod.cli.backups.ClusterBackup;
+import com.deblox.dockermod.cli.backups.ClusterRestore;
+import com.deblox.dockermod.cli.backups.JobSettings;
+import com.deblox.dockermod.server.security.SecretFile;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/**
+ * {@code dockermod cluster restore}: creates a lost cluster again, from its nightly
+ * backups.
+ */
+@Command(name = "restore",
+		description = "Brings a lost cluster back from its nightly backups: its secrets, tokens, limits, certificates and projects. It replaces no data, goes on after a failure, and can be repeated.",
+		exitCodeList = { "0:everything is back", "1:the command failed before the projects", "2:wrong usage",
+				"3:no node answered", "4:the table or a message names what is not back" },
+		footer = { "", "Run it as root on a new host with the package, in place of 'cluster create'." })
+final class ClusterRestoreCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private ClusterCommand cluster;
+
+	@Parameters(paramLabel = "REPOSITORY", description = BackupsCommand.REPOSITORY_HELP)
+	private String repository = "";
+
+	@Option(names = "--password-file", paramLabel = "FILE", description = BackupsCommand.PASSWORD_HELP)
+	private @Nullable Path passwordFile;
+
+	@Option(names = "--interface", paramLabel = "INTERFACE",
+			description = "Make this host the first of the cluster, at this interface. Without it, the node that you are connected to must have the cluster's secret")
+	private @Nullable String networkInterface;
+
+	@Option(names = "--join", paramLabel = "HOST",
+			description = "Add this host through ssh first, as in root@host-b, or root@host-b=eth1 for another interface. Can be repeated")
+	private List<String> joining = new ArrayList<>();
+
+	@Option(names = "--at", paramLabel = "TIME",
+			description = "Take the last complete backups up to this time (default: latest)")
+	private String at = "latest";
+
+	@Option(names = "--on", paramLabel = "OLD=NEW",
+			description = "The node for the projects of an old host. Can be repeated")
+	private Map<String, String> hosts = new LinkedHashMap<>();
+
+	@Option(names = "--skip", paramLabel = "NAME",
+			description = "Leave this project, volume or container out, as in shop or alice/shop. Can be repeated")
+	private List<String> skipped = new ArrayList<>();
+
+	@Option(names = "--no-projects", description = "Stop before the projects, so that you can add hosts or settings")
+	private boolean withoutProjects;
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		DockerModCommand command = this.cluster.parent();
+		List<JoiningHost> others = otherHosts();
+		JobSettings settings = JobSettings
+			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())
+			.withPassword(command.environment());
+		ClusterRestore restore = new ClusterRestore(command, settings, this.at, this.skipped, this.hosts);
+		ClusterSettings first = (this.networkInterface != null)
+				? planFirstHost(ClusterInterface.of(this.networkInterface), restore.cluster()) : null;
+		List<String> names = others.stream().flatMap((host) -> host.nodes().stream()).toList();
+		if (this.dryRun) {
+			if (first != null) {
+				this.cluster.preview("This host would be the first of the cluster " + first.cluster() + ".", first);
+			}
+			return restore.preview(first == null, names);
+		}
+		if (first != null && !startFirstHost(first, restore.cluster(), settings)) {
+			say("Then repeat this command, which has restored no project yet.");
+			return ExitStatus.PARTIAL;
+		}
+		// until this, the revoked tokens are valid
+		restore.restoreState();
+		for (JoiningHost host : others) {
+			say("Adding " + host.destination() + " …");
+			host.join(this.cluster.invitation(), restore.cluster());
+		}
+		int status = this.withoutProjects ? restore.finish() : restore.restoreProjects(names);
+		say((status != ExitStatus.SUCCESS) ? "Not everything is back: fix the errors, and repeat the command."
+				: this.withoutProjects ? "To restore the projects, repeat the command without --no-projects."
+						: "The cluster is back. To go on with its nightly backups, run 'dockermod backups setup "
+								+ settings + "'.");
+		return status;
+	}
+
+	private List<JoiningHost> otherHosts() {
+		String own = this.networkInterface;
+		if (own == null && !this.joining.isEmpty()) {
+			throw new CommandException(ExitStatus.USAGE, "--join needs the interface of this host: add --interface");
+		}
+		return (own == null) ? List.of()
+				: this.joining.stream()
+					.map((host) -> JoiningHost.parse(host, ClusterInterface.of(own).valueForNextHost(),
+							this.cluster.parent().environment()))
+					.toList();
+	}
+
+	/** Returns {@code null} if an earlier run has made this host a member. */
+	private @Nullable ClusterSettings planFirstHost(ClusterInterface chosen, ClusterBackup backup) {
+		ClusterFolder folder = this.cluster.folder();
+		folder.requireWritable();
+		if (folder.isMember()) {
+			if (!backup.secrets().isEmpty() && !backup.secrets().contains(folder.secret())) {
+				throw new CommandException(ExitStatus.FAILED,
+						"This host is in another cluster than that of the backup. If that cluster is new, run 'dockermod cluster leave' on each of its hosts first; nothing was changed");
+			}
+			return null;
+		}
+		folder.requireNoConflicts();
+		HostAddress address = chosen.address();
+		int port = folder.port(backup.json().path("port").asInt(8080));
+		int memberPort = backup.json().path("memberPort").asInt(5701);
+		ClusterInterface.requireFreePort(address, port);
+		ClusterInterface.requireFreePort(address, memberPort);
+		return new ClusterSettings(backup.json().path("name").asString("deblox"), address.address(), chosen.value(),
+				port, memberPort, List.of(address.address() + ":" + memberPort));
+	}
+
+	/** Returns whether the node runs with the new files. */
+	private boolean startFirstHost(ClusterSettings first, ClusterBackup backup, JobSettings settings) {
+		ClusterFolder folder = this.cluster.folder();
+		settings.write();
+		try {
+			new PrivateFiles(SecretFile.SERVICE_GROUP).writePublic(folder.path().resolve("limits.yaml"),
+					backup.limitsYaml());
+			// they can name addresses and files that this host lacks
+			String former = backup.json().path("settings").asString("");
+			Path own = folder.path().resolve("application.yaml");
+			if (!former.isEmpty() && !(Files.exists(own) && Files.readString(own).equals(former))) {
+				PrivateFiles.replace(Path.of(own + ".from-backup"), former);
+				say("The old host had other settings. They are in " + own
+						+ ".from-backup: copy those that you need into application.yaml on each host.");
+			}
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The files in " + folder + " could not be written: " + ex,
+					ex);
+		}
+		folder.write(first, linesOrRandom(backup.secrets()), linesOrRandom(backup.tokens()));
+		say("Wrote " + folder + "/secret, token, limits.yaml and cluster.yaml.");
+		new NodeStartup(this.cluster.parent(), folder, first).restart(false);
+		return new NodeService(this.cluster.parent().environment()).isStartedIn(folder);
+	}
+
+	private static String linesOrRandom(List<String> lines) {
+		return lines.isEmpty() ? ClusterFolder.randomSecret() : String.join("\n", lines);
+	}
+
+	private void say(String line) {
+		this.cluster.parent().out().printNow(line);
+	}
+
+}

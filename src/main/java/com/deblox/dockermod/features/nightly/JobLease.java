@@ -1,0 +1,42 @@
+package com.deblox.dockermod.features.nightly;
+
+import java.util.concurrent.TimeUnit;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+
+/**
+ * Admits one nightly job at a time. The lease expires unless its job renews it, so a
+ * crash frees it. In a split, each side has one, and restic's locks protect the
+ * repository.
+ */
+public final class JobLease {
+
+	private static final String KEY = "job";
+
+	private static final long SECONDS = 60;
+
+	private final HazelcastInstance hazelcast;
+
+	JobLease(HazelcastInstance hazelcast) {
+		this.hazelcast = hazelcast;
+	}
+
+	/** Takes or renews the lease, and returns whether the holder has it now. */
+	boolean acquire(String holder) {
+		String present = map().putIfAbsent(KEY, holder, SECONDS, TimeUnit.SECONDS);
+		if (holder.equals(present)) {
+			map().set(KEY, holder, SECONDS, TimeUnit.SECONDS);
+		}
+		return present == null || holder.equals(present);
+	}
+
+	void release(String holder) {
+		map().remove(KEY, holder);
+	}
+
+	private IMap<String, String> map() {
+		return this.hazelcast.getMap("nightly-lease");
+	}
+
+}

@@ -1,0 +1,150 @@
+package com.deblox.dockermod.features.nightly;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.placement.HostSuccessors;
+import com.deblox.dockermod.features.backups.BackupRecord;
+import com.deblox.dockermod.features.backups.BackupRecords;
+import com.deblox.dockermod.features.backups.BackupSubject;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
+
+/**
+ * Knows whether the cluster expects a backup each night, and how the last night has
+ * ended. Thread-safe.
+ */
+public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) implements ProblemSource, HostSuccessors {
+
+	/** A day, the hour of a change to winter time, and an hour for a slower run. */
+	private static final Duration OVERDUE = Duration.ofHours(26);
+
+	/**
+	 * Returns the id in the cluster's snapshots, or an empty string before the first
+	 * night.
+	 */
+	String clusterId() {
+		BackupRecord.Nightly nightly = this.records.get(BackupSubject.CLUSTER).nightly();
+		return (nightly != null) ? nightly.cluster() : "";
+	}
+
+	void expect(boolean expected) {
+		this.records.change(BackupSubject.CLUSTER, (last) -> {
+			BackupRecord.Nightly before = Objects.requireNonNullElseGet(last.nightly(),
+					() -> new BackupRecord.Nightly(randomId(), !expected, List.of(), Map.of()));
+			return (before.expected() == expected) ? last
+					: new BackupRecord(last.subject(), Math.max(this.clock.millis(), last.changed() + 1),
+							last.completed(), "", null, null,
+							new BackupRecord.Nightly(before.cluster(), expected, before.copies(), before.successors()));
+		});
+	}
+
+	private static String randomId() {
+		return UUID.randomUUID().toString().substring(24);
+	}
+
+	/**
+	 * Records a copy before it exists, and returns its name, which nobody could know
+	 * before.
+	 */
+	String addCopy(String owner, String node) {
+		BackupRecord.Copy copy = new BackupRecord.Copy("try-" + randomId(), owner, this.nodes.get(node).name().value());
+		changeCopies((copies) -> Stream.concat(copies, Stream.of(copy)));
+		return copy.name();
+	}
+
+	void forget(BackupRecord.Copy removed) {
+		changeCopies((copies) -> copies.filter((copy) -> !copy.equals(removed)));
+	}
+
+	private void changeCopies(UnaryOperator<Stream<BackupRecord.Copy>> change) {
+		change((before) -> new BackupRecord.Nightly(before.cluster(), before.expected(),
+				change.apply(before.copies().stream()).toList(), before.successors()));
+	}
+
+	/** A node also gets the names that its predecessor had got in an earlier restore. */
+	void addSuccessors(Map<String, String> added) {
+		added.values().forEach(this.nodes::get);
+		change((before) -> {
+			Map<String, String> all = new TreeMap<>(before.successors());
+			all.replaceAll((former, node) -> added.getOrDefault(node, node));
+			all.putAll(added);
+			all.entrySet().removeIf((one) -> one.getKey().equals(one.getValue()));
+			return new BackupRecord.Nightly(before.cluster(), before.expected(), before.copies(), all);
+		});
+	}
+
+	@Override
+	public Map<String, String> successors() {
+		BackupRecord.Nightly nightly = this.records.get(BackupSubject.CLUSTER).nightly();
+		if (nightly == null || nightly.successors().isEmpty()) {
+			return Map.of();
+		}
+		Map<String, String> successors = new TreeMap<>(nightly.successors());
+		this.nodes.allKnown().forEach((node) -> successors.remove(node.name().value()));
+		return successors;
+	}
+
+	private void change(UnaryOperator<BackupRecord.Nightly> change) {
+		this.records.change(BackupSubject.CLUSTER, (last) -> {
+			if (last.nightly() == null) {
+				throw new EngineException(ErrorCode.CONFLICT, null,
+						"The cluster has no nightly backup: run 'dockermod backups setup' first");
+			}
+			return last.with(change.apply(last.nightly()));
+		});
+	}
+
+	void ended(String error) {
+		if (!clusterId().isEmpty()) {
+			this.records.change(BackupSubject.CLUSTER, (last) -> last.ended(this.clock.millis(), error, null));
+		}
+	}
+
+	void restored(BackupSubject subject, boolean worked, String error, String untried) {
+		this.records.change(subject, (last) -> last.restored(this.clock.millis(), worked, error, untried));
+	}
+
+	@Override
+	public List<Problem> problems() {
+		BackupRecord last = this.records.get(BackupSubject.CLUSTER);
+		if (last.nightly() == null || !last.nightly().expected()) {
+			return List.of();
+		}
+		Instant ended = Instant.ofEpochMilli(last.changed());
+		if (!ended.plus(OVERDUE).isAfter(this.clock.instant())) {
+			return problem(Problem.Kind.BACKUP_OVERDUE, ended.plus(OVERDUE), "no nightly backup has ended since "
+					+ ended.truncatedTo(ChronoUnit.MINUTES)
+					+ ": read 'journalctl -u dockermod-nightly' on its host, or run 'dockermod backups setup' on another one",
+					"");
+		}
+		return last.error().isEmpty() ? List.of() : problem(Problem.Kind.BACKUP_FAILED, ended,
+				"the nightly backup has failed: fix the error, and repeat 'dockermod backups run'", last.error());
+	}
+
+	/** All nodes must name the same one, or they would report different problems. */
+	private List<Problem> problem(Problem.Kind kind, Instant since, String reason, String output) {
+		NodeName first = this.nodes.all()
+			.stream()
+			.map(Node::name)
+			.min(Comparator.comparing(NodeName::value))
+			.orElseGet(this.nodes::self);
+		return List.of(Problem.of(kind, first, "the cluster", "", since, reason, output));
+	}
+
+}

@@ -1,0 +1,10 @@
+package com.deblox.dockermod.features.nightly;
+
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@Import({ NightlyBackups.class, JobLease.class, CopyRemoval.class, NightlyController.class })
+class NightlyConfiguration {
+
+}

@@ -1,0 +1,185 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import com.deblox.dockermod.base.docker.BackupChecksums;
+import com.deblox.dockermod.base.docker.HostAddress;
+import com.deblox.dockermod.base.settings.FolderSettings;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.FakeNode;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.SmallDisk;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The nightly job and its restores, with real restic and a fake node. Each start of
+ * restic takes half a second for its key, which is too slow for the fast tests.
+ */
+@Tag("release-variants")
+class BackupsCommandTests {
+
+	private static final String STATE = """
+			{"credentials": {"secrets": ["the-secret-of-the-cluster"], "tokens": ["one", "two"]},
+			"limits": {"memory": "25%", "users": {"[ann.lee]": {"containers": "7"}}}}""";
+
+	private final List<String> reports = new CopyOnWriteArrayList<>();
+
+	private final FakeNode node = new FakeNode().json("/cluster/backups/nightly", "{\"cluster\": \"c1\"}")
+		.json("/cluster/backups/lease", "{\"acquired\": true}")
+		.json("/cluster/backups/export", STATE)
+		.json("/cluster/backups/result", "")
+		.json("/cluster/backups/copy", "")
+		.json("/cluster/ingress", "{}")
+		.json("/networks", "[]")
+		.json("/containers/json", "[]")
+		.json("/cluster/nodes", "{}")
+		.on("/cluster/backups/report", (exchange) -> {
+			this.reports.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+			FakeNode.answer(exchange, 200, "");
+		});
+
+	@TempDir
+	private Path folder;
+
+	@AfterEach
+	void close() {
+		this.node.close();
+	}
+
+	@Test
+	void lastGoodBackupStaysWhateverFailsAndOldOnesGo() throws IOException {
+		setUp();
+		for (String day : List.of("2020-01-01", "2020-06-01")) {
+			restic("backup --stdin --stdin-filename shop.tar --time '" + day
+					+ " 03:00:00' --tag dockermod,cluster=c1,kind=project,name=shop,result=complete <nightly.env");
+		}
+		restic("backup --stdin --stdin-filename shop.tar --tag dockermod,cluster=c1,kind=project,name=shop,died <nightly.env");
+		restic("backup --stdin --stdin-filename shop.tar --tag foreign <nightly.env");
+		serve(archive("{\"errors\": [\"node2 is lost\"]}"));
+		assertThat(run(4, "backups run --keep-weeks 0")).containsPattern("shop +incomplete");
+		serve(Arrays.copyOf(archive("{}"), 600));
+		assertThat(run(4, "backups run --keep-weeks 0")).contains("broke off");
+		assertThat(this.reports).hasSize(2)
+			.allMatch((report) -> report.contains("No complete backup was made of shop"));
+		assertThat(this.node.requests).doesNotContain("POST /cluster/backups/result");
+		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Result}}"))
+			.matches("2020-0[56]\\S+=complete\n\\S+=incomplete\n");
+		assertThat(restic("snapshots")).contains("foreign").doesNotContain("died");
+	}
+
+	@Test
+	void lastBackupWhoseTryWorkedOutlivesLaterOnes() throws IOException {
+		setUp();
+		List<String> tries = List.of("worked", "worked", "verified", "failed");
+		for (int i = 0; i < tries.size(); i++) {
+			restic("backup --stdin --stdin-filename shop.tar --time '202%d-06-01 03:00:00' --tag dockermod,cluster=c1,kind=project,name=shop,result=complete,upload=%d,try=%s <nightly.env"
+				.formatted(i, i, tries.get(i)));
+		}
+		serve(archive("{\"format\": 1}"));
+		run(0, "backups run --keep-weeks 0 --try");
+		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Try}}")).matches("2021\\S+=worked\n\\S+=verified\n");
+	}
+
+	@Test
+	void secondHostNeedsThePasswordAndANewHostGetsTheFilesOfTheCluster() throws IOException {
+		String password = setUp().replaceFirst("(?s).*\nPassword: (\\S+).*", "$1");
+		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(this.folder.resolve("nightly.env"))))
+			.isEqualTo("rw-------");
+		serve(archive("{}"));
+		run(0, "backups run");
+		assertThat(this.node.requests).containsOnlyOnce("POST /cluster/backups/result");
+		Files.delete(this.folder.resolve("nightly.env"));
+		assertThat(run(1, "backups setup " + repository())).contains("--password-file");
+		String access = repository() + " --password-file "
+				+ Files.writeString(this.folder.resolve("password"), password + "\n");
+		run(0, "backups setup " + access);
+		assertThat(run(0, "backups run --unless-done")).contains("has just saved everything");
+		this.node.json("/cluster/backups/nightly", "{\"cluster\": \"\"}");
+		assertThat(run(1, "backups run")).contains("another cluster");
+
+		String address = HostAddress.outward(HostAddress.ofThisHost()).getFirst().address();
+		assertThat(run(4, "cluster restore " + access + " --interface " + address))
+			.contains("Then repeat this command");
+		assertThat(this.folder.resolve("secret")).hasContent("the-secret-of-the-cluster");
+		assertThat(this.folder.resolve("token")).hasContent("one\ntwo");
+		assertThat(FolderSettings.whole(this.folder).getProperty("dockermod.limits.users[ann.lee].containers"))
+			.isEqualTo("7");
+	}
+
+	@Test
+	void backupThatWouldFillTheDiskFailsAndFreesItsRoom() throws IOException {
+		Lab.execute(List.of("mount", "-t", "tmpfs", "-o", "size=280m", "tmpfs",
+				Files.createDirectory(repository()).toString()));
+		try (SmallDisk disk = new SmallDisk(repository())) {
+			setUp();
+			byte[] noise = new byte[150 << 20];
+			new Random(1).nextBytes(noise);
+			serve(noise);
+			assertThat(run(4, "backups run")).contains("would fill the disk", "certificates are saved");
+			assertThat(this.node.requests)
+				.anyMatch((request) -> request.startsWith("POST /cluster/backups/result?error="));
+			assertThat(disk.path().toFile().getUsableSpace()).isGreaterThan(256 << 20);
+		}
+	}
+
+	private String setUp() {
+		return run(0, "backups setup " + repository());
+	}
+
+	private Path repository() {
+		return this.folder.resolve("it's-here");
+	}
+
+	private static byte[] archive(String manifest) throws IOException {
+		return new BackupChecksums().end((ObjectNode) CliJson.read(manifest));
+	}
+
+	private void serve(byte[] archive) {
+		this.node.on("/cluster/backups", (exchange) -> {
+			if (exchange.getRequestMethod().equals("GET")) {
+				FakeNode.answer(exchange, 200, "{\"subjects\": [{\"kind\": \"project\", \"name\": \"shop\"}]}");
+			}
+			else {
+				exchange.sendResponseHeaders(200, 0);
+				exchange.getResponseBody().write(archive);
+			}
+		});
+	}
+
+	private String restic(String words) {
+		return Lab.execute(
+				List.of("sh", "-ec", "cd $0; . ./nightly.env; restic --no-cache " + words, this.folder.toString()));
+	}
+
+	private String run(int status, String words) {
+		ByteArrayOutputStream out = new ByteArrayOutputStream();
+		int ended = new DockerModCommand(new CliEnvironment(
+				Map.of("DOCKERMOD_NODE", this.node.url(), "PATH", System.getenv("PATH"), "HOME",
+						this.folder.toString()),
+				InputStream.nullInputStream(), out, out, false, Path.of("/nonexistent"), Clock.systemUTC()))
+			.run((words + " --directory " + this.folder).split(" ", -1));
+		assertThat(ended).as("%s: %s", words, out).isEqualTo(status);
+		return out.toString(StandardCharsets.UTF_8);
+	}
+
+}

@@ -1,0 +1,73 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.cli.containers.ArchiveSubject;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/**
+ * What the snapshots in a repository mean, and which of them a restore chooses.
+ */
+class ReleasedRepositoryTests {
+
+	@Test
+	void tagsOfSnapshotsKeepTheirMeaning() throws IOException {
+		assertThat(Released.samples("restic-snapshot")).isNotEmpty().allSatisfy((sample) -> {
+			StoredBackup backup = StoredBackup.of(CliJson.read(sample.written()));
+			assertThat(backup.subject()).isEqualTo(new ArchiveSubject("project", "shop", "@dev", "node1"));
+			assertThat(backup.tried()).isEqualTo(StoredBackup.WORKED);
+			assertThat(backup.mark()).isEqualTo("upload=3f");
+			assertThat(backup.file()).isEqualTo("/" + StoredBackup.fileOf(backup.subject()));
+			assertThat(List.of(backup.isComplete(), backup.starts(), backup.size(), backup.shownTime()))
+				.isEqualTo(List.of(true, true, 7L, "2026-01-02T02:04:05Z"));
+		});
+	}
+
+	@Test
+	void planTakesTheLastCompleteBackupOfWhatTheClusterHad() throws IOException {
+		for (Sample sample : Released.samples("cluster-backup")) {
+			Repository repository = mock();
+			StoredBackup cluster = backup(5, "kind=cluster,name=cluster,result=complete");
+			StoredBackup shop = backup(2, "kind=project,name=shop,result=complete,host=a,size=9");
+			StoredBackup removed = backup(1, "kind=project,name=removed,result=complete");
+			StoredBackup later = backup(6, "kind=project,name=later,result=complete,host=b,size=5");
+			given(repository.backups()).willReturn(
+					List.of(removed, shop, backup(4, "kind=project,name=shop,result=incomplete"), cluster, later));
+			given(repository.open(cluster))
+				.willAnswer((call) -> new ByteArrayInputStream(sample.written().getBytes(StandardCharsets.UTF_8)));
+			RecoveryPlan plan = RecoveryPlan.of(repository, "latest", List.of(), Released.CLOCK);
+			assertThat(plan.backups()).containsExactly(shop, later);
+			assertThat(plan.leftOut()).containsExactly(removed);
+			assertThat(plan.missing()).extracting(ArchiveSubject::title).containsExactly("ann/blog");
+			assertThat(plan.cluster().secrets()).containsExactly("the-secret");
+			assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of()))
+				.isEqualTo(Map.of("a", "x", "b", "y", "c", "y"));
+			assertThat(plan.assign(List.of("b", "x"), Map.of("c", "x"), Map.of("c", "b")))
+				.isEqualTo(Map.of("a", "x", "b", "b", "c", "x"));
+			assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of("a", "y", "b", "gone")))
+				.isEqualTo(Map.of("a", "y", "b", "x", "c", "x"));
+			assertThat(plan.containers()).extracting(ArchiveSubject::name).containsExactly("lone");
+			for (String at : List.of(cluster.shownTime(), cluster.shortId())) {
+				assertThat(RecoveryPlan.of(repository, at, List.of(), Released.CLOCK).backups()).containsExactly(shop);
+			}
+		}
+	}
+
+	private static StoredBackup backup(int day, String tags) {
+		return new StoredBackup(String.valueOf(day).repeat(64), Instant.parse("2026-01-0" + day + "T03:00:00.5Z"),
+				"/file", List.of(tags.split(",", -1)));
+	}
+
+}

@@ -1,0 +1,241 @@
+package com.deblox.dockermod.features.nightly;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
+import org.assertj.core.api.SoftAssertions;
+import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
+import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * The nightly job and the restore of a cluster, with real restic.
+ */
+@Tag("release-variants")
+@ExtendWith(SoftAssertionsExtension.class)
+@TestMethodOrder(MethodOrderer.MethodName.class)
+class NightlyLabTests extends LabTests {
+
+	/** A drill is long, so it goes on after a wrong result. */
+	@InjectSoftAssertions
+	@SuppressWarnings("NullAway.Init")
+	private SoftAssertions softly;
+
+	@TempDir
+	private Path folder;
+
+	@BeforeAll
+	static void needSandbox() {
+		assumeTrue(Lab.hasLandlock());
+	}
+
+	@BeforeEach
+	void setUp() {
+		MoveLab.clear();
+		dockermod(0, "backups setup " + repository() + " --try --directory " + this.folder);
+	}
+
+	@AfterEach
+	void clean() {
+		node1.send("POST", "/cluster/backups/nightly?expected=false");
+		Stream.of("ingress/hosts/node1", "domains/blog.internal/grant", "registries/registry.invalid")
+			.forEach((path) -> node1.send("DELETE", "/cluster/" + path));
+		repair();
+		assertThat(node1.send("POST", "/cluster/backups/successors", "{\"node3\": \"node3\"}").status()).isEqualTo(204);
+		MoveLab.clear();
+		for (String node : Lab.NODES) {
+			Stream.of("shop", "wiki")
+				.forEach((name) -> await(30)
+					.until(() -> node1.send("DELETE", "/cluster/projects/" + name + "/files?node=" + node)
+						.status() == 204));
+		}
+		node1.send("DELETE", "/cluster/secrets/WORD?project=shop");
+		shell("test ! -s ann.token || for node in node1 node2 node3; do curl -fsS -X DELETE -H \"Authorization: Bearer $(cat ann.token)\" $ADDRESS:8080/cluster/projects/blog/files?node=$node; done");
+		node1.send("DELETE", "/cluster/tokens/ann");
+		lab.docker("node1", "rmi", "shop-web");
+		await(30).until(() -> node1.send("DELETE", "/cluster/ingress/middlewares/marked").status() != 409);
+	}
+
+	@Test
+	void clusterComesBackOnFewerHostsAfterAllHaveLostEverything() {
+		lab.run("ingress");
+		shell("FIRST=node1 SECOND=node3 PINNED=node3\n" + FireDrill.BUILD
+				+ "docker run -d --name lone busybox sleep 100000");
+		String night = dockermod(0, "backups run --directory " + this.folder);
+		this.softly.assertThat(night)
+			.contains("3 of 3 backups are complete")
+			.containsPattern("shop +worked")
+			.containsPattern("ann/blog +worked")
+			.containsPattern("wiki +worked. Not tried: The service agent has network_mode: host");
+		this.softly.assertThat(leftovers()).doesNotContain("try-");
+		this.softly.assertThat(dockermod(0, "projects --format {{.Name}}={{.Restored}}"))
+			.containsPattern("wiki=.*ago \\(not all tried");
+		await(30)
+			.until(() -> node1.send("GET", "/cluster/audit?limit=1000").toString().contains("/cluster/backups/export"));
+
+		burn();
+		this.softly.assertThat(dockermod(1, "backups run")).contains("has the backups of another cluster");
+		String restore = "cluster restore " + repository() + " --directory " + this.folder;
+		this.softly.assertThat(dockermod(4, restore + " --dry-run"))
+			.containsPattern("wiki .* node2 +would be restored")
+			.containsPattern("lone .* not started");
+		this.softly.assertThat(node1.send("GET", "/cluster/secrets").json().path("secrets")).isEmpty();
+		MoveLab.onDaemon("node2", "volume create wiki_data");
+		this.softly.assertThat(dockermod(4, restore))
+			.containsPattern("wiki .* failed")
+			.containsPattern("ann/blog .* restored");
+		MoveLab.onDaemon("node2", "volume rm wiki_data");
+		this.softly.assertThat(dockermod(0, restore + " --skip lone"))
+			.containsPattern("wiki .* node2 +restored")
+			.containsPattern("shop .* restored earlier");
+		shell(FireDrill.CHECK);
+		dockermod(0, "backups run --dry-run");
+	}
+
+	/** Leaves two hosts that have only the secret, which all nodes of a lab share. */
+	private void burn() {
+		Lab.NODES.forEach((node) -> breaks("kill", node));
+		removeContainers();
+		for (String node : Lab.NODES) {
+			Lab.execute(List.of("bash", "-ec", """
+					cd "$0"; export DOCKER_HOST=$1
+					docker volume ls -q | xargs -r docker volume rm; docker network prune -f
+					docker images -q 'shop-web*' | sort -u | xargs -r docker rmi -f
+					rm -f ingress compose-secrets revoked-tokens registry-logins backups
+					rm -rf compose-projects compose-deploys holds other-hosts members snapshots newest-container
+					""", lab.folder().resolve(node).toString(), lab.engineSocket(node)));
+		}
+		atOnce(2, (i) -> lab.run("start", Lab.NODES.get(i)));
+		await(120).ignoreExceptions()
+			.until(() -> node1.stateOf("node1").equals("up") && node1.stateOf("node2").equals("up"));
+	}
+
+	@Test
+	void failedTryIsAProblemUntilOneWorks() {
+		shell("""
+				mkdir wiki
+				cat >wiki/compose.yaml <<END
+				services:
+				  db:
+				    image: busybox
+				    command: sleep 100000
+				    stop_signal: KILL
+				    healthcheck: {test: 'true', interval: 1s}
+				    environment: [WORD]
+				    volumes: [/data]
+				    labels: {dockermod.backup.dump: cat /data/rows, dockermod.backup.load: grep good, dockermod.backup.replaces: /data}
+				END
+				api PUT 'secrets/WORD?project=shop' '{"value": "swordfish"}'
+				dockermod deploy --from-checkout --pull never --project-directory wiki -p shop
+				docker exec shop-db-1 sh -c 'echo bad >/data/rows'
+				""");
+		this.softly.assertThat(dockermod(4, "backups run --try"))
+			.containsPattern("shop +complete")
+			.containsPattern("shop +failed");
+		await(30).untilAsserted(
+				() -> assertThat(node2.send("GET", "/cluster/problems").toString()).contains("restore-failed"));
+		this.softly.assertThat(leftovers()).doesNotContain("try-", "dockermod-old");
+		await(30)
+			.untilAsserted(() -> assertThat(node2.send("GET", "/cluster/problems").json().findValuesAsString("project"))
+				.noneMatch((name) -> name.startsWith("try-")));
+		shell("docker exec shop-db-1 sh -c 'echo good >/data/rows'");
+		dockermod(0, "backups run --try");
+		await(30).untilAsserted(
+				() -> assertThat(node2.send("GET", "/cluster/problems").toString()).doesNotContain("restore-failed"));
+
+		this.softly.assertThat(dockermod(0, "backups -p shop --format {{.Try}}")).isEqualTo("failed\nworked\n");
+	}
+
+	@Test
+	void usersCopyHasNoGatewayAndGoesAfterItsJobHasDied() {
+		shell("""
+				mkdir blog
+				echo "services: {db: {image: busybox, command: sleep 100000, stop_signal: KILL, volumes: [/data]}}" >blog/compose.yaml
+				token ann >ann.token
+				dockermod deploy --from-checkout --pull never --project-directory blog --node http://$ADDRESS:8080 --token-file ann.token
+				""");
+		dockermod(0, "backups run");
+		// what a job has done when it dies during a try
+		await(30)
+			.until(() -> node1.send("POST", "/cluster/backups/lease?holder=dead").json().path("acquired").asBoolean());
+		this.softly
+			.assertThat(node2.send("POST", "/cluster/backups/lease?holder=next").json().path("acquired").asBoolean())
+			.isFalse();
+		String copy = node1.send("POST", "/cluster/backups/copy?owner=ann&node=node1").json().path("name").asString();
+		dockermod(0, "restore ann/blog node1 --at latest --skip * --as " + copy);
+		this.softly.assertThat(node1.send("GET", "/networks/" + copy + "_default").json().toString())
+			.contains("\"Internal\":true", "inhibit_ipv4\":\"true");
+		this.softly.assertThat(node1.send("GET", "/cluster/backups").json().toString()).doesNotContain(copy);
+		await(150).pollInterval(Duration.ofSeconds(2))
+			.untilAsserted(() -> assertThat(leftovers()).doesNotContain("try-"));
+
+		// the name is free again, and what gets it stays
+		await(30)
+			.until(() -> node1.send("POST", "/cluster/backups/lease?holder=next").json().path("acquired").asBoolean());
+		node1.send("POST", "/cluster/backups/lease?holder=next&release=true");
+		MoveLab.onDaemon("node1",
+				"volume create --label dockermod.owner=ann --label com.docker.compose.project=" + copy + " own");
+		assertThat(node1.send("DELETE", "/cluster/backups/copy").status()).isEqualTo(204);
+		shell("docker volume inspect own; docker exec blog-db-1 true");
+	}
+
+	private static String leftovers() {
+		return Stream
+			.of("/containers/json?all=1", "/volumes", "/networks", "/images/json", "/cluster/secrets",
+					"/cluster/projects")
+			.flatMap((path) -> Pattern.compile("try-[0-9a-f]{12}[\\w:-]*|[\\w.]*dockermod-old")
+				.matcher(listed(path))
+				.results()
+				.map((found) -> path + " " + found.group()))
+			.collect(Collectors.joining("\n"));
+	}
+
+	/** The error of a failed try stays with its project, and names the copy. */
+	private static String listed(String path) {
+		JsonNode list = node1.send("GET", path).json();
+		return path.equals("/cluster/projects") ? list.findValuesAsString("name").toString() : list.toString();
+	}
+
+	private String repository() {
+		return this.folder.resolve("repository").toString();
+	}
+
+	private void shell(String script) {
+		lab.run("shell", "node1", "bash", "-c", FireDrill.FUNCTIONS + "cd " + this.folder + "; ADDRESS="
+				+ URI.create(node1.uri()).getHost() + "\n" + script);
+	}
+
+	private String dockermod(int status, String words) {
+		CommandResult result = CommandResult.with(
+				Map.of("DOCKERMOD_NODE", node1.uri(), "DOCKERMOD_TOKEN", node1.token(), "PATH", System.getenv("PATH"),
+						"HOME", this.folder.toString(), "RESTIC_REPOSITORY", repository(), "RESTIC_PASSWORD", "test"),
+				false, words.split(" ", -1));
+		LoggerFactory.getLogger(getClass()).info("dockermod {}\n{}{}", words, result.out(), result.err());
+		this.softly.assertThat(result.status()).as("%s: %s", words, result).isEqualTo(status);
+		return result.out() + result.err();
+	}
+
+}
