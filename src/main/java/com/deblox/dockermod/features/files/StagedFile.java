@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -112,6 +113,11 @@ final class StagedFile implements AutoCloseable {
 			tryLink(name, name);
 		}
 		catch (EngineException ex) {
+			// some daemons answer that the link's target, which they have just removed,
+			// is missing
+			if (ex.errorCode() == ErrorCode.NOT_FOUND && ex.getCause() instanceof DaemonError) {
+				return;
+			}
 			logger.warn("The temporary file {} may be left beside {} ({}): remove it", name, this.file.getName(),
 					ex.getMessage());
 		}
