@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.bytes.BulkStream;
 import com.deblox.dockermod.base.client.ImageDetails;
@@ -47,8 +45,6 @@ final class ImageTransfer implements Callable<@Nullable String> {
 
 	/** The system's error text for a full disk, which daemons repeat. */
 	private static final String NO_SPACE = "no space left on device";
-
-	private static final Pattern LOADED = Pattern.compile("Loaded image ID: (sha256:[0-9a-f]{64})");
 
 	private final String image;
 
@@ -222,15 +218,12 @@ final class ImageTransfer implements Callable<@Nullable String> {
 				return message(loaded);
 			}
 			PullResponse.Progress progress = PullResponse.read(new MonitoredStream(loaded.body(), false));
-			if (progress.error() != null) {
-				return progress.error();
+			String copy = progress.loadedId();
+			if (copy == null) {
+				return progress.loadError();
 			}
-			Matcher copy = LOADED.matcher(progress.text());
-			if (!copy.find()) {
-				return "the daemon did not name the loaded image";
-			}
-			return (!present.isEmpty() && findOnTarget(copy.group(1)).isPartial()) ? "the copy lacks layers"
-					: tag(original, copy.group(1));
+			return (!present.isEmpty() && findOnTarget(copy).isPartial()) ? "the copy lacks layers"
+					: tag(original, copy);
 		}
 		catch (EngineException ex) {
 			String reason = this.sourceFailure;

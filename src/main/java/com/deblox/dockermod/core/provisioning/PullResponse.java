@@ -4,6 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeResponse;
@@ -24,6 +27,8 @@ public final class PullResponse {
 
 	private static final int MAX_TEXT = 64 * 1024;
 
+	private static final Pattern LOADED = Pattern.compile("Loaded image ID: (sha256:[0-9a-f]{64})");
+
 	private PullResponse() {
 	}
 
@@ -37,7 +42,7 @@ public final class PullResponse {
 	}
 
 	/** Reads the progress stream to its end, as it arrives. */
-	static Progress read(InputStream progress) {
+	public static Progress read(InputStream progress) {
 		String error = null;
 		StringBuilder text = new StringBuilder();
 		try (MappingIterator<JsonNode> objects = JsonMapper.shared().readerFor(JsonNode.class).readValues(progress)) {
@@ -90,7 +95,19 @@ public final class PullResponse {
 	 * @param error the message of the daemon, or {@code null} if there is no error
 	 * @param text the messages for the user
 	 */
-	record Progress(@Nullable String error, String text) {
+	public record Progress(@Nullable String error, String text) {
+
+		/** Returns the id that a successful load has given an image without a tag. */
+		public @Nullable String loadedId() {
+			Matcher loaded = LOADED.matcher(this.text);
+			return (this.error == null && loaded.find()) ? loaded.group(1) : null;
+		}
+
+		/** Says why there is no {@link #loadedId}. */
+		public String loadError() {
+			return Objects.requireNonNullElse(this.error, "the daemon did not name the loaded image");
+		}
+
 	}
 
 }

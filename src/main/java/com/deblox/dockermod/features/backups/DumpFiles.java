@@ -6,15 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -22,12 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the running databases of a host, one after another, and returns them as the files
- * of a tar archive. A header needs the size of its file, so each dump becomes a folder of
- * pieces, and no host needs room for the whole.
+ * of a tar archive.
  */
 final class DumpFiles {
-
-	private static final int PIECE = 1024 * 1024;
 
 	private final Deque<Step> steps = new ArrayDeque<>();
 
@@ -46,13 +40,13 @@ final class DumpFiles {
 			this.steps.add(new Step(plan.container(),
 					() -> new HelperCommand(services.self(), plan.container().id(), false, Dump.words(plan.command()),
 							title),
-					(output) -> pieces(output, plan.dump().tree(),
+					(output) -> new PieceFiles(output, plan.dump().tree(),
 							title + " has printed nothing: let the command in its label " + Labels.DUMP
-									+ " write to standard output")));
+									+ " write to standard output")::next));
 			String settings = plan.settings();
 			if (settings != null) {
 				this.steps.add(new Step(plan.container(), () -> helper.open(List.of(settings), "settings"),
-						(output) -> pieces(output, plan.dump().settingsTree(), null)));
+						(output) -> new PieceFiles(output, plan.dump().settingsTree(), null)::next));
 			}
 		}
 		// several containers can use one file of SQLite
@@ -63,21 +57,6 @@ final class DumpFiles {
 						(output) -> new RelocatedTar(output, copy.place().tree(), copy.title())::next));
 			}
 		}
-	}
-
-	private static Entries pieces(InputStream output, String tree, @Nullable String errorIfEmpty) {
-		AtomicLong count = new AtomicLong();
-		return () -> {
-			byte[] piece = output.readNBytes(PIECE);
-			if (piece.length > 0) {
-				return BackupChecksums.file(String.format(Locale.ROOT, "%s/%09d", tree, count.incrementAndGet()),
-						piece);
-			}
-			if (count.get() == 0 && errorIfEmpty != null) {
-				throw new IOException(errorIfEmpty);
-			}
-			return null;
-		};
 	}
 
 	/**

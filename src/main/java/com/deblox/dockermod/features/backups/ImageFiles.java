@@ -1,23 +1,19 @@
 package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
-import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -35,10 +31,6 @@ final class ImageFiles extends ProducedStream {
 	 */
 	static final String FIELD = "images";
 
-	private static final int PIECE = 1024 * 1024;
-
-	private static final Pattern LOADED = Pattern.compile("Loaded image ID: (sha256:[0-9a-f]{64})");
-
 	private final Iterator<Map.Entry<String, DataHost>> images;
 
 	private volatile @Nullable EngineResponse saved;
@@ -47,7 +39,7 @@ final class ImageFiles extends ProducedStream {
 
 	private String id = "";
 
-	private long pieces;
+	private @Nullable PieceFiles pieces;
 
 	/** Takes the ids of the images, each with a host that has it. */
 	ImageFiles(Map<String, DataHost> images) {
@@ -61,15 +53,14 @@ final class ImageFiles extends ProducedStream {
 	@Override
 	protected byte @Nullable [] next() throws IOException {
 		try {
-			while (this.saved != null || this.images.hasNext()) {
-				EngineResponse current = Objects.requireNonNullElseGet(this.saved, this::open);
-				byte[] piece = current.body().readNBytes(PIECE);
-				if (piece.length > 0) {
-					return BackupChecksums.file(String.format(Locale.ROOT, "%s/%09d", tree(this.id), ++this.pieces),
-							piece);
+			while (this.pieces != null || this.images.hasNext()) {
+				this.pieces = Objects.requireNonNullElseGet(this.pieces, this::open);
+				byte[] piece = this.pieces.next();
+				if (piece != null) {
+					return piece;
 				}
-				current.close();
-				this.saved = null;
+				Objects.requireNonNull(this.saved).close();
+				this.pieces = null;
 			}
 			return null;
 		}
@@ -79,17 +70,16 @@ final class ImageFiles extends ProducedStream {
 		}
 	}
 
-	private EngineResponse open() {
+	private PieceFiles open() {
 		Map.Entry<String, DataHost> image = this.images.next();
 		this.id = image.getKey();
-		this.pieces = 0;
 		EngineResponse response = patient(image.getValue()).stream("GET", DockerPath.of("images", this.id, "get"), null,
 				StreamOptions.ANSWER);
 		this.saved = response;
 		if (this.isClosed) {
 			response.close();
 		}
-		return response;
+		return new PieceFiles(response.body(), tree(this.id), "the daemon has sent nothing");
 	}
 
 	/**
@@ -100,13 +90,13 @@ final class ImageFiles extends ProducedStream {
 		try (HelperCommand tar = unpacked.open(List.of(tree(id)), "dump");
 				EngineResponse response = patient(unpacked.host()).stream("POST",
 						DockerPath.of("images", "load").with("quiet", "1"), null, StreamOptions.of(tar))) {
-			String output = new String(response.readBody(), StandardCharsets.UTF_8);
-			Matcher loaded = LOADED.matcher(output);
-			if (output.contains("errorDetail") || !loaded.find()) {
+			PullResponse.Progress progress = PullResponse.read(response.body());
+			String loaded = progress.loadedId();
+			if (loaded == null) {
 				throw RestoreCheck
-					.refusal(unpacked.host().name() + " cannot load the image " + id + ": " + output.strip());
+					.refusal(unpacked.host().name() + " cannot load the image " + id + ": " + progress.loadError());
 			}
-			return loaded.group(1);
+			return loaded;
 		}
 	}
 
