@@ -6,11 +6,14 @@ package com.deblox.dockermod.features.projectfiles;
  */
 public enum Origin {
 
-	/** An apply, whose client has opened the files in the project's folder. */
-	OPENED_FOLDER,
+	/**
+	 * An apply, whose client has opened the files in the project's folder, or the
+	 * cluster's copy.
+	 */
+	OPENED,
 
-	/** An apply of files that only the cluster keeps. */
-	OPENED_COPY,
+	/** A restore, which applies the files of a backup in the place of any others. */
+	BACKUP,
 
 	/** A deploy whose client works in the project's folder. */
 	OWN_FOLDER,
@@ -21,14 +24,11 @@ public enum Origin {
 	/** A rollback to the files of an earlier deploy. */
 	HISTORY;
 
-	/** Whether the client has opened the project, and sends the versions that it saw. */
+	/**
+	 * Whether the request has only the wanted texts, and no mounted folders to exchange.
+	 */
 	public boolean isApply() {
-		return this == OPENED_FOLDER || this == OPENED_COPY;
-	}
-
-	/** Whether the files were read in the project's folder. */
-	public boolean isFolder() {
-		return this == OPENED_FOLDER || this == OWN_FOLDER;
+		return this == OPENED || this == BACKUP;
 	}
 
 	/** Whether the client has not seen the files that the deploy replaces. */

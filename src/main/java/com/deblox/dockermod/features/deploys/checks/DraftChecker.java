@@ -36,6 +36,7 @@ import com.deblox.dockermod.features.deploys.plan.WaitingServices;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -115,7 +116,7 @@ public final class DraftChecker {
 			Goal goal = this.planner.goal(project, request, model, preferExisting(hashes, asNamed, existing), existing,
 					waiting, context);
 			Findings findings = new Findings();
-			Set<String> rewritten = request.extras().restores() ? Set.of()
+			Set<String> rewritten = (request.origin() == Origin.BACKUP) ? Set.of()
 					: this.snapshots.check(project, request, model, findings);
 			goal.outdated().addAll(rewritten);
 			// the settings that only the host has explain a difference
@@ -142,7 +143,7 @@ public final class DraftChecker {
 		if (!plan.model().volumes().isEmpty()) {
 			conflicts.checkVolumes(this.containers.volumes(project, context));
 		}
-		if (request.extras().restores()) {
+		if (request.origin() == Origin.BACKUP) {
 			// the rest compares with the files and the data that a restore replaces
 			return;
 		}

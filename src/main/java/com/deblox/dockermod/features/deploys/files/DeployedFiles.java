@@ -55,7 +55,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 
 	/** Reads what {@link #save} would replace, for the journal. */
 	public Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
-		if (plan.request().extras().restores()) {
+		if (plan.request().origin() == Origin.BACKUP) {
 			return new Deploy.FormerFiles(false, this.store.find(plan.project()), Map.of());
 		}
 		FolderChange change = plan.request().change(plan.model());
@@ -106,7 +106,8 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 	 */
 	private void secure(DeployPlan plan, Consumer<String> output) {
 		List<SnapshotId> all = List.copyOf(plan.request().options().snapshotsOf(plan.project()).values());
-		if (!all.isEmpty() && plan.request().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
+		boolean isUnused = plan.request().origin().isApply() && plan.request().savesInFolder();
+		if (!all.isEmpty() && !isUnused && !this.snapshots.secure(all)) {
 			output.accept("Only one node has the mounted files, until another one is back.");
 		}
 	}
@@ -239,7 +240,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 	/** A restore replaces any text, except one that is the data of a service. */
 	private ProjectDraft draftOf(DeployPlan plan, RequestContext context) {
 		ProjectDraft draft = plan.request().draft();
-		if (!plan.request().extras().restores()) {
+		if (plan.request().origin() != Origin.BACKUP) {
 			return draft;
 		}
 		StoredProject stored = this.store.find(plan.project());

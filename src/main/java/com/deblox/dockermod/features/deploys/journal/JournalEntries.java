@@ -22,6 +22,7 @@ import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.Goal;
 import com.deblox.dockermod.features.deploys.plan.Obstacle;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
+import com.deblox.dockermod.features.projectfiles.Origin;
 
 /** Describes a deploy for the history, at its start and at its success. */
 public record JournalEntries(DeployHistory history, ProjectPlaces places, ProjectContainers containers,
@@ -71,7 +72,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.stream()
 			.filter((name) -> now.containsKey(name) && !run.skips(name))
 			.collect(Collectors.toMap(Function.identity(), changes::describe));
-		boolean keepsImages = !run.request().origin().isApply() || run.request().extras().restores();
+		boolean keepsImages = run.request().origin() != Origin.OPENED;
 		return running.withReport(running.described().ended(services, logs))
 			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),
 					findOverlapping(run, now), waiting, versions);

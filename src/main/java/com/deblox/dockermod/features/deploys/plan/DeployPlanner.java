@@ -44,7 +44,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 			Map<String, List<ContainerSummary>> existing, WaitingServices waiting, RequestContext context) {
 
 		Map<String, String> files = new HashMap<>(request.draft().files());
-		if (request.origin().isFolder()) {
+		if (request.isFromFolder()) {
 			files.keySet().removeIf(model::mayWrite);
 		}
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);

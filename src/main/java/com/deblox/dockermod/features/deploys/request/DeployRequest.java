@@ -31,21 +31,21 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 		@Nullable Long rollbackTo, Extras extras) {
 
 	static DeployRequest apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned) {
-		return apply(draft, layout, pinned, null);
+		return apply(Origin.OPENED, draft, layout, pinned, null, null);
 	}
 
 	/** Returns the request that creates all containers of an interrupted deploy again. */
 	public static DeployRequest repeat(Deploy deploy, Map<String, String> files, Map<String, String> pinned) {
-		return apply(ProjectDraft.forced(files, deploy.layout()), deploy.layout(), pinned, deploy.rollbackTo());
+		return apply(Origin.OPENED, ProjectDraft.forced(files, deploy.layout()), deploy.layout(), pinned,
+				deploy.rollbackTo(), null);
 	}
 
-	private static DeployRequest apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned,
-			@Nullable Long rollbackTo) {
+	private static DeployRequest apply(Origin origin, ProjectDraft draft, ProjectLayout layout,
+			Map<String, String> pinned, @Nullable Long rollbackTo, @Nullable String original) {
 		JsonNode none = MissingNode.getInstance();
-		return new DeployRequest(draft.onHost() ? Origin.OPENED_FOLDER : Origin.OPENED_COPY, draft, layout,
-				Images.missing(pinned, none),
+		return new DeployRequest(origin, draft, layout, Images.missing(pinned, none),
 				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
-				Extras.of(none));
+				new Extras("", false, List.of(), none, none, original));
 	}
 
 	/**
@@ -53,6 +53,11 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 */
 	public boolean savesInFolder() {
 		return this.draft.onHost();
+	}
+
+	/** Whether the files were read in the project's folder. */
+	public boolean isFromFolder() {
+		return this.origin.isApply() ? savesInFolder() : this.origin == Origin.OWN_FOLDER;
 	}
 
 	public DeployOptions options() {
@@ -75,10 +80,8 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * Returns the request that creates all containers anew, from the files of a backup.
 	 */
 	public static DeployRequest restore(SavedProject saved, Map<String, String> pinned, @Nullable String original) {
-		DeployRequest apply = apply(ProjectDraft.forced(saved.files(), saved.layout()), saved.layout(), pinned);
-		JsonNode none = MissingNode.getInstance();
-		return new DeployRequest(apply.origin, apply.draft, apply.layout, apply.images, apply.files, null,
-				new Extras("", false, List.of(), none, none, true, original));
+		return apply(Origin.BACKUP, ProjectDraft.forced(saved.files(), saved.layout()), saved.layout(), pinned, null,
+				original);
 	}
 
 	/**
@@ -108,13 +111,13 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * @param original in the preview of a copy, the project whose secrets it would get
 	 */
 	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data,
-			boolean restores, @Nullable String original) {
+			@Nullable String original) {
 
 		static Extras of(JsonNode json) {
 			String commit = json.at("/options/commit").asString("");
 			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
 					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
-					json.at("/options/model"), json.at("/options/data"), false, null);
+					json.at("/options/model"), json.at("/options/data"), null);
 		}
 
 	}
