@@ -109,7 +109,7 @@ final class ReplicaHosts {
 		JsonNode service = this.deploy.model().entry("services", name);
 		String mode = service.path("network_mode").asString("");
 		return mode.startsWith("service:") ? allowed(mode.substring(mode.indexOf(':') + 1), preferred)
-				: this.check.hostsFor(service, preferred, this.context);
+				: this.check.placement().hostsFor(service, preferred, this.context);
 	}
 
 	private Stream<NodeName> hostsOfVolume(SavedMount mount) {

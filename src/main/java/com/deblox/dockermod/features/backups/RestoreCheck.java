@@ -15,7 +15,6 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
-import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -29,7 +28,8 @@ import tools.jackson.databind.JsonNode;
  * Asks the placement where a service may run, and refuses a restore that would separate
  * it from the data that stays as it is.
  */
-record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placement, PlacementProperties properties) {
+record RestoreCheck(DataHosts hosts, ResourceIndex resources, ServicePlacement placement,
+		PlacementProperties properties) {
 
 	/**
 	 * Refuses to separate the volumes that a project had on one host. It would get a
@@ -87,15 +87,7 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placemen
 
 	/** Whether the rules of a service let it use the folder that a host has. */
 	boolean reaches(JsonNode service, String folder, NodeName host, RequestContext context) {
-		return this.properties.isShared(folder) || hostsFor(service, host, context).contains(host);
-	}
-
-	/**
-	 * Returns the host that the rules of a service choose, which is the given one if they
-	 * allow it.
-	 */
-	List<NodeName> hostsFor(JsonNode service, NodeName home, RequestContext context) {
-		return new ServicePlacement(this.placement, this.resources, this.hosts).hostsFor(service, home, context);
+		return this.properties.isShared(folder) || this.placement.hostsFor(service, host, context).contains(host);
 	}
 
 	/**

@@ -110,10 +110,32 @@ final class RestorePlan {
 			.toList();
 	}
 
+	/** Returns the containers that have a dump, and a host to load it on. */
+	List<String> loadable() {
+		return this.dumps.values()
+			.stream()
+			.filter((one) -> !this.hosts.homeless().contains(one.service()))
+			.map(SavedContainer::name)
+			.toList();
+	}
+
+	Set<String> loaders() {
+		return this.dumps.values().stream().map(SavedContainer::service).collect(Collectors.toSet());
+	}
+
+	/**
+	 * Whether other services get data beside one with a dump, and a rollback would bring
+	 * nothing back.
+	 */
+	boolean outlastsFailedDump() {
+		return parts().stream().allMatch((part) -> part.replaced().isEmpty()) && !this.dumps.isEmpty()
+				&& servicesWithData().size() > 1;
+	}
+
 	/**
 	 * Returns the services that write to a mount which gets data. A copy lists no mounts.
 	 */
-	Set<String> servicesWithData() {
+	private Set<String> servicesWithData() {
 		return this.mounts.stream()
 			.filter((mount) -> isWritten(mount.tree()) && !mount.isReadOnlyIn(this.deploy.model()))
 			.map(SavedMount::service)
@@ -126,7 +148,7 @@ final class RestorePlan {
 	private void checkChosenServices() {
 		List<String> chosen = this.order.choice().services();
 		for (String service : chosen) {
-			if (this.dumps.values().stream().noneMatch((one) -> one.service().equals(service)) && this.mounts.stream()
+			if (!loaders().contains(service) && this.mounts.stream()
 				.noneMatch((mount) -> mount.service().equals(service) && isWritten(mount.tree()))) {
 				throw RestoreCheck.refusal("the service " + service
 						+ " would get no data from this backup: name the service that mounts the data");
@@ -306,11 +328,13 @@ final class RestorePlan {
 
 	private void reportHomeless(String service) {
 		String reason = "no available host meets the constraints of the service " + service + ": add such a host";
-		if (!this.deploy.containers().isEmpty()
-				|| this.dumps.values().stream().anyMatch((one) -> one.service().equals(service))) {
+		boolean loadsOthers = outlastsFailedDump() && !loadable().isEmpty();
+		if (!this.deploy.containers().isEmpty() || (loaders().contains(service) && !loadsOthers)) {
 			throw RestoreCheck.refusal(reason + ", or restore only the data with --folders");
 		}
-		this.order.report().fail("The project cannot run, because " + reason + ", or change the compose file.");
+		this.order.report()
+			.fail("The project cannot run, because " + reason
+					+ " and move its data there, or change the compose file.");
 	}
 
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -116,7 +115,7 @@ final class RestoredData implements DeployData {
 
 	@Override
 	public boolean outlastsFailedDump() {
-		return formerVolume().isEmpty() && !loaders().isEmpty() && this.plan.servicesWithData().size() > 1;
+		return this.plan.outlastsFailedDump();
 	}
 
 	@Override
@@ -171,7 +170,7 @@ final class RestoredData implements DeployData {
 
 	@Override
 	public Set<String> loaders() {
-		return this.plan.dumps().values().stream().map(SavedContainer::service).collect(Collectors.toSet());
+		return this.plan.loaders();
 	}
 
 	@Override

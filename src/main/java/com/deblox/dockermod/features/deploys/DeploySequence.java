@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -31,16 +33,29 @@ record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, 
 
 	/** Returns once the files are saved. The rest goes on without the client. */
 	RunOutput start(DeployCall call) throws IOException, InterruptedException {
+		return start(call, UnaryOperator.identity(), (run, journal) -> {
+			changeFiles(run, journal);
+			return () -> changeContainers(run, journal);
+		});
+	}
+
+	/**
+	 * Holds the project, and runs some phases between the checks of the plan and of the
+	 * result.
+	 * @param phases runs those for which the client waits, and returns the rest
+	 */
+	RunOutput start(DeployCall call, UnaryOperator<DeployRun> adapt,
+			BiFunction<DeployRun, JournalWriter, Runnable> phases) throws IOException, InterruptedException {
 		Runnable release = this.holds.take(call.project(), call.kind(), call.turn(), call.context());
 		return this.runs.start(call.project(), call.context(), release, (progress) -> {
 			progress.concealWith(this.checks.concealer(call.project()));
 			this.endings.settleEarlier(call, progress);
-			DeployRun run = this.checks.admit(call, progress);
+			DeployRun run = adapt.apply(this.checks.admit(call, progress));
 			JournalWriter journal = this.entries.writerFor(run, this.files.describe(run.plan(), run.context()));
-			changeFiles(run, journal);
+			Runnable rest = phases.apply(run, journal);
 			return () -> {
 				try (ImageCopier.Watch _ = this.pulls.showCopies(run, journal.journal())) {
-					journal.notingFailure(() -> changeContainers(run, journal));
+					journal.notingFailure(rest);
 				}
 				this.checks.checkResult(run);
 			};

@@ -3,11 +3,11 @@ package com.deblox.dockermod.features.deploys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.journal.JournalEntries;
@@ -16,7 +16,6 @@ import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
 import com.deblox.dockermod.features.deploys.rollout.Rollouts;
-import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
@@ -27,9 +26,8 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
  * it back. Only a project that had no containers keeps its data: once that is whole, or
  * once it is written if several services have some.
  */
-record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, JournalEntries entries,
-		DeployedFiles files, DeployPulls pulls, Rollouts rollouts, DeployEndings endings, LocalProjects projects,
-		ServicePlacement placement) {
+record RestoreSequence(DeploySequence deploys, JournalEntries entries, DeployedFiles files, DeployPulls pulls,
+		Rollouts rollouts, DeployEndings endings, LocalProjects projects, ServicePlacement placement) {
 
 	/**
 	 * Starts the run.
@@ -37,18 +35,8 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 	 */
 	RunOutput start(DeployCall call, DeployData data, AtomicBoolean keepsData)
 			throws IOException, InterruptedException {
-		Runnable release = this.holds.take(call.project(), call.kind(), null, call.context());
-		return this.runs.start(call.project(), call.context(), release, (progress) -> {
-			progress.concealWith(this.checks.concealer(call.project()));
-			this.endings.settleEarlier(call, progress);
-			DeployRun admitted = this.checks.admit(call, progress);
-			DeployRun run = admitted.with(admitted.plan().withoutOverlap(), data);
-			JournalWriter journal = this.entries.writerFor(run, this.files.describe(run.plan(), run.context()));
-			return () -> {
-				journal.notingFailure(() -> change(run, data, journal, keepsData));
-				this.checks.checkResult(run);
-			};
-		});
+		return this.deploys.start(call, (run) -> run.with(run.plan().withoutOverlap(), data),
+				(run, journal) -> () -> change(run, data, journal, keepsData));
 	}
 
 	private void change(DeployRun run, DeployData data, JournalWriter journal, AtomicBoolean keepsData) {
@@ -65,9 +53,10 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 				data.write(run.progress()::print);
 				this.placement.createVolumes(run.plan(), run.context());
 				this.files.save(run.plan(), journal.deploy(), run.context(), run.progress()::print);
+				keepsData.set(isNew && data.outlastsFailedDump());
+			}, (loader) -> {
 				if (isNew) {
-					keepsData.set(data.outlastsFailedDump());
-					this.pulls.pull(run.with(run.plan().upTo(data.loaders()), data), journal::notePulled);
+					this.pulls.pull(run.with(run.plan().upTo(Set.of(loader)), data), journal::notePulled);
 				}
 			}, () -> {
 				journal.recordData(data.journal(true));

@@ -18,6 +18,7 @@ import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.ServicePlacement;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -61,7 +62,8 @@ class DataChecksTests {
 
 	private final ProjectBackups projects = mock();
 
-	private final RestoreCheck check = new RestoreCheck(this.hosts, this.resources, this.placement, mock());
+	private final RestoreCheck check = new RestoreCheck(this.hosts, this.resources,
+			new ServicePlacement(this.placement, this.resources, this.hosts), mock());
 
 	@BeforeEach
 	void servicesStartOnThisHost() {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
@@ -119,6 +120,52 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		assertThat(dockermod(4, "backup", "wiki", "--dry-run").err()).contains("the dump of the service bad");
 		dockermod(0, "restore", tar, "--replace");
 		assertThat(all).allSatisfy((name) -> assertThat(sh(name, "cat /d/rows")).isEqualTo("rows"));
+	}
+
+	@Test
+	@Tag("release-variants")
+	void dumpIsLoadedAlthoughOtherDatabasesLackTheirPortImageOrHost() throws IOException {
+		String image = lab.registry() + "/never-pushed:1";
+		done(Docker.run(lab.engineSocket("node1"), "FROM busybox\nENV GONE=1", "build", "-q", "-t", image, "-"));
+		deploy(0, "node1",
+				write("wiki", 1,
+						"""
+								services:
+								  port: {image: busybox, IDLE, volumes: ['port:/d'], DUMPED, ports: ['18431:80']}
+								  behind: {image: busybox, IDLE, volumes: ['behind:/d'], DUMPED, depends_on: [port]}
+								  image: {image: '%s', IDLE, volumes: ['image:/d'], DUMPED}
+								  host: {image: busybox, IDLE, volumes: ['host:/d'], DUMPED, network_mode: none, environment: ['constraint:node==node3']}
+								  well: {image: busybox, IDLE, volumes: ['well:/d'], DUMPED}
+								volumes: {port: {}, behind: {}, image: {}, host: {}, well: {}}
+								"""
+							.formatted(image)));
+		List<String> failing = List.of("wiki-port-1", "wiki-behind-1", "wiki-image-1", "wiki-host-1");
+		failing.forEach((name) -> sh(name, "echo rows >/d/rows"));
+		sh("wiki-well-1", "echo rows >/d/rows");
+		String whole = backUp("wiki");
+		String tar = this.folder.resolve("small.tar").toString();
+		dockermod(0, "backup", "wiki", "--no-images", "-o", tar);
+		done(lab.docker("node1", "compose", "-p", "wiki", "down", "--volumes"));
+		MoveLab.onDaemon("node1", "rmi -f " + MoveLab.onDaemon("node1", "images -q " + image));
+		MoveLab.onDaemon("node1", "run -d --name other -p 18431:80 busybox sleep 1000");
+		try {
+			dockermod(0, "unregister", "node3");
+			assertThat(dockermod(4, "restore", tar, "--start").err()).contains(failing)
+				.contains("service port does not start", "cannot pull " + image, "constraints of the service host")
+				.doesNotContain("Nothing has changed");
+		}
+		finally {
+			await(60).until(() -> node1.send("POST", "/cluster/nodes/node3/register").status() < 300);
+		}
+		assertThat(MoveLab.containers("node1")).doesNotContainAnyElementsOf(failing);
+		assertThat(sh("wiki-well-1", "cat /d/rows")).isEqualTo("rows");
+
+		docker("rm -f other");
+		docker("volume rm wiki_host");
+		dockermod(0, "restore", whole, "--replace");
+		assertThat(failing).allSatisfy((name) -> assertThat(sh(name, "cat /d/rows")).isEqualTo("rows"));
+		docker("rm -f wiki-image-1");
+		docker("rmi " + image);
 	}
 
 	private String backUpSpreadProject() throws IOException {

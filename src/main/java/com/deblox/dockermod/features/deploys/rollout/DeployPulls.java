@@ -164,8 +164,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		for (NodeResponse failure : failures) {
 			if (failures.size() == hosts.size() || used.contains(failure.node())) {
 				throw new DeployFailure(failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage()
-						+ "\nNothing has changed." + (this.images.find(image.name(), run.context()).isMissing() ? ""
-								: " To deploy the images that the cluster has, add --pull never."));
+						+ adviceAfterFailure(run, image));
 			}
 		}
 		if (this.images.find(image.name(), run.context()).isPartial()) {
@@ -174,6 +173,15 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			this.cluster.executeOn(nodes.stream().map(Node::name).filter((node) -> !hosts.contains(node)).toList(),
 					pullOf(run, image));
 		}
+	}
+
+	/** A restore can have written its data by now, and has no option for pulls. */
+	private String adviceAfterFailure(DeployRun run, Wanted image) {
+		if (run.data() != null) {
+			return "";
+		}
+		return "\nNothing has changed." + (this.images.find(image.name(), run.context()).isMissing() ? ""
+				: " To deploy the images that the cluster has, add --pull never.");
 	}
 
 	/** Administrators also get the logins of this host and of the cluster. */

@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Dependency;
@@ -85,9 +85,10 @@ final class Rollout {
 	/**
 	 * Executes the plan of a restore.
 	 * @param whenStopped runs when no container of the plan's services does
+	 * @param beforeLoader gets each service that loads a dump, before any starts
 	 * @param whenLoaded runs before the first service that no dump needs
 	 */
-	void restore(DeployData data, Runnable whenStopped, Runnable whenLoaded) {
+	void restore(DeployData data, Runnable whenStopped, Consumer<String> beforeLoader, Runnable whenLoaded) {
 		List<DeployStep> plan = this.run.plan().steps();
 		new Project(plan.stream().flatMap((step) -> this.state.replicas(step.service()).stream()).toList()).levels()
 			.reversed()
@@ -95,35 +96,32 @@ final class Rollout {
 		this.state.checkWanted();
 		whenStopped.run();
 		List<DeployStep> first = this.run.plan().upTo(data.loaders()).steps();
-		changeAll(first);
-		this.state.list(this.state.started())
+		FailedServices failed = new FailedServices(this.run.model(),
+				this.state.before().isEmpty() && data.outlastsFailedDump());
+		data.loaders().forEach((service) -> failed.start(service, () -> beforeLoader.accept(service)));
+		changeAll(first, failed::start);
+		List<ContainerSummary> databases = this.state.list(this.state.started())
 			.stream()
-			.filter((row) -> data.loaders().contains(row.label(Labels.SERVICE)))
-			.forEach((row) -> load(data, row));
+			.filter((row) -> data.loaders().contains(row.label(Labels.SERVICE))
+					&& !failed.contains(row.label(Labels.SERVICE)))
+			.toList();
+		databases.forEach((row) -> failed.attempt(row.label(Labels.SERVICE), () -> load(data, row)));
 		this.state.checkWanted();
+		failed.checkNone();
 		whenLoaded.run();
 		finish(plan.stream().filter((step) -> !first.contains(step)).toList());
 	}
 
 	private void load(DeployData data, ContainerSummary row) {
-		try {
-			this.state.await(List.of(row.id()));
-			if (data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print)) {
-				this.clients.restart(this.state.client().inspect(row.id()));
-				this.state.health(List.of()).await(List.of(row), this.run.progress());
-			}
-		}
-		catch (DaemonError | EngineException ex) {
-			if (!this.state.before().isEmpty() || !data.outlastsFailedDump()) {
-				throw ex;
-			}
-			// the other databases still get their dumps
-			this.state.fail(ex);
+		this.state.await(List.of(row.id()));
+		if (data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print)) {
+			this.clients.restart(this.state.client().inspect(row.id()));
+			this.state.health(List.of()).await(List.of(row), this.run.progress());
 		}
 	}
 
 	private void finish(List<DeployStep> plan) {
-		changeAll(plan);
+		changeAll(plan, (service, step) -> step.run());
 		this.clients.restartStale();
 		this.state.awaitAll(this.sites.outgoing());
 		Concurrently.forEach(this.changed, ServiceRollout::checkAgain);
@@ -148,8 +146,9 @@ final class Rollout {
 	/**
 	 * As in compose, a service waits only for its own dependencies, because one without
 	 * {@code depends_on} may not run until a later one does.
+	 * @param runner runs the step of a service. What it throws ends the rollout
 	 */
-	private void changeAll(List<DeployStep> plan) {
+	private void changeAll(List<DeployStep> plan, BiConsumer<String, Runnable> runner) {
 		Map<String, DeployStep> steps = plan.stream()
 			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
 		Map<String, CompletableFuture<?>> done = new HashMap<>();
@@ -166,7 +165,7 @@ final class Rollout {
 				.flatMap((one) -> Stream.ofNullable(done.get(one.service())).map((end) -> whenMet(one, step, end)))
 				.toArray(CompletableFuture<?>[]::new);
 			done.put(service, CompletableFuture.allOf(needed)
-				.thenRunAsync(() -> change(step, steps), Thread::startVirtualThread));
+				.thenRunAsync(() -> change(step, steps, runner), Thread::startVirtualThread));
 		}
 		done.values().forEach(CompletableFuture::join);
 		this.state.checkWanted();
@@ -178,13 +177,14 @@ final class Rollout {
 				this.state.begun(dependency.service()).thenApplyAsync(Function.identity(), LATER)) : end;
 	}
 
-	private void change(DeployStep step, Map<String, DeployStep> steps) {
+	private void change(DeployStep step, Map<String, DeployStep> steps, BiConsumer<String, Runnable> runner) {
 		try {
 			this.state.checkWanted();
 			ServiceRollout one = new ServiceRollout(step, this.run, this.state, this.fresh, this.old, this.clients,
 					this.sites);
 			this.changed.add(one);
-			one.run(DeployPlanner.restarts(step.service(), this.run.model(), steps));
+			runner.accept(step.service(),
+					() -> one.run(DeployPlanner.restarts(step.service(), this.run.model(), steps)));
 		}
 		catch (RuntimeException ex) {
 			this.state.fail(ex);

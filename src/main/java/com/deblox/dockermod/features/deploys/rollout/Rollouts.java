@@ -28,9 +28,10 @@ public record Rollouts(ComposeCalls compose, ProjectContainers containers, Deplo
 	}
 
 	/** As {@link #rollOut}, in the order of {@link Rollout#restore}. */
-	public Map<String, String> restore(DeployRun run, JournalWriter writer, Runnable whenStopped, Runnable whenLoaded) {
-		return rollOut(run, run.plan(), writer,
-				(rollout) -> rollout.restore(Objects.requireNonNull(run.data()), whenStopped, whenLoaded));
+	public Map<String, String> restore(DeployRun run, JournalWriter writer, Runnable whenStopped,
+			Consumer<String> beforeLoader, Runnable whenLoaded) {
+		return rollOut(run, run.plan(), writer, (rollout) -> rollout.restore(Objects.requireNonNull(run.data()),
+				whenStopped, beforeLoader, whenLoaded));
 	}
 
 	private Map<String, String> rollOut(DeployRun run, DeployPlan plan, JournalWriter writer, Consumer<Rollout> work) {
