@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import javax.net.ssl.SSLException;
@@ -166,11 +167,27 @@ public final class NodeClient implements AutoCloseable {
 
 	/** Posts a body of any size, and waits as long as the node works on it. */
 	public JsonNode upload(DockerPath path, String contentType, InputStream body) {
-		try (EngineResponse response = open(
-				request("POST", path, Deadline.untilCallerLeaves()).withStreaming(StreamOptions.of(body)),
-				Map.of("Content-Type", contentType))) {
+		try (EngineResponse response = openUpload(path, Map.of("Content-Type", contentType), body)) {
 			return readJson(response);
 		}
+	}
+
+	/**
+	 * Like the other upload, but lets the node answer with lines of progress, from which
+	 * a function reads the result.
+	 */
+	public JsonNode upload(DockerPath path, String contentType, InputStream body,
+			Function<EngineResponse, JsonNode> progress) {
+		String lines = "application/x-ndjson";
+		try (EngineResponse response = openUpload(path,
+				Map.of("Content-Type", contentType, "Accept", "application/json, " + lines), body)) {
+			return String.valueOf(response.header("Content-Type")).startsWith(lines) ? progress.apply(response)
+					: readJson(response);
+		}
+	}
+
+	private EngineResponse openUpload(DockerPath path, Map<String, String> headers, InputStream body) {
+		return open(request("POST", path, Deadline.untilCallerLeaves()).withStreaming(StreamOptions.of(body)), headers);
 	}
 
 	/**

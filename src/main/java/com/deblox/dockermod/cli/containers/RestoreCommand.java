@@ -14,6 +14,7 @@ import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.backups.RestoreSource;
+import com.deblox.dockermod.cli.projects.ProjectRun;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -174,7 +175,8 @@ public final class RestoreCommand implements Callable<Integer> {
 		for (String left : this.leave) {
 			path = path.with("leave", left);
 		}
-		return this.parent.node().upload(path, "application/x-tar", archive);
+		return this.parent.node()
+			.upload(path, "application/x-tar", archive, (lines) -> ProjectRun.followRestore(this.parent, lines));
 	}
 
 }

@@ -16,7 +16,6 @@ import tools.jackson.databind.JsonNode;
 record RestoreOutput(DockerModCommand command, JsonNode result, boolean dryRun, @Nullable String copy) {
 
 	void print(boolean starts) {
-		CliJson.texts(this.result, "output").forEach(this::say);
 		CliJson.texts(this.result, "warnings").forEach((warning) -> this.command.err().printNow("Warning: " + warning));
 		if (this.result.path("volumes").isEmpty() && !starts) {
 			say("The backup contains no volume.");

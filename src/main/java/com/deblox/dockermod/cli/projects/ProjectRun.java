@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -30,7 +32,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * @param turn the id under which the node holds the project for this command, or
  * {@code null}
  */
-record ProjectRun(DockerModCommand command, String name, @Nullable String turn) {
+public record ProjectRun(DockerModCommand command, String name, @Nullable String turn) {
 
 	static final String HOME_HELP = "The home of the project, if it is new or several nodes have the name "
 			+ "(default: the node that has it, else the one that you are connected to)";
@@ -95,10 +97,30 @@ record ProjectRun(DockerModCommand command, String name, @Nullable String turn) 
 			printUntil("done", lines, home);
 		}
 		catch (IOException | JacksonException ex) {
-			throw new CommandException(ExitStatus.NO_NODE,
-					"The response broke off. The node goes on, or rolls back if it has died: 'dockermod rollback --list' and 'dockermod ps -a' show the result",
-					ex);
+			throw brokeOff(ex);
 		}
+	}
+
+	/**
+	 * Prints the deploy of a restore, whose first line names its project, and returns the
+	 * result.
+	 */
+	public static JsonNode followRestore(DockerModCommand command, EngineResponse response) {
+		try (BufferedReader lines = new BufferedReader(
+				new InputStreamReader(command.node().withIdleTimeout(response, SILENCE), StandardCharsets.UTF_8))) {
+			JsonNode first = CliJson.read(Objects.requireNonNullElse(lines.readLine(), "{}"));
+			return new ProjectRun(command, text(first, "project")).printUntil("result", lines,
+					text(first, "dockerInstance"));
+		}
+		catch (IOException | JacksonException ex) {
+			throw brokeOff(ex);
+		}
+	}
+
+	private static CommandException brokeOff(Exception cause) {
+		return new CommandException(ExitStatus.NO_NODE,
+				"The response broke off. The node goes on, or rolls back if it has died: 'dockermod rollback --list' and 'dockermod ps -a' show the result",
+				cause);
 	}
 
 	BufferedReader open(DockerPath path, JsonNode body) {

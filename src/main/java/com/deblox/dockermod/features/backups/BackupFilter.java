@@ -35,7 +35,6 @@ import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -112,10 +111,11 @@ public final class BackupFilter implements EngineFilter {
 				new RunOnce(archive::close));
 	}
 
-	private JsonNode restore(EngineRequest request) {
-		return new HostRestore(this.services.get()).run(
-				Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
-				RestoreSelection.of(request), request.flag(Restores.ANY_NODE), request.context());
+	private EngineResponse restore(EngineRequest request) throws InterruptedException {
+		return RestoreProgress.answer(this.self, request,
+				(progress) -> new HostRestore(this.services.get()).run(
+						Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
+						RestoreSelection.of(request), request.flag(Restores.ANY_NODE), progress, request.context()));
 	}
 
 	private static MoveOrder orderOf(EngineRequest request) {

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
@@ -35,6 +36,8 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Creates and restores backups of the data of projects, containers and volumes.
@@ -163,27 +166,56 @@ class BackupsController {
 		ObservedRequests.describe(request, (node != null) ? "node=" + node : "");
 		// Do not reuse the connection: after a refusal, a thread may still read from it.
 		response.setHeader("Connection", "close");
+		boolean follows = String.valueOf(request.getHeader("Accept")).contains(RestoreProgress.TYPE);
+		AtomicBoolean hasLines = new AtomicBoolean();
 		try {
 			RestoreSelection choice = query.toSelection();
 			if (choice.dryRun()) {
 				ObservedRequests.onlyReads(request);
 			}
-			JsonNode result = this.restores.restore(node, request.getInputStream(), choice,
-					ObservedRequests.context(request));
+			JsonNode result = this.restores.restore(node, request.getInputStream(), choice, (line) -> {
+				if (follows) {
+					hasLines.set(true);
+					writeLine(line, response);
+				}
+			}, ObservedRequests.context(request));
 			ObservedRequests.describe(request,
 					"node=" + result.path("dockerInstance").asString("") + " volumes=" + join(result.path("volumes"))
 							+ (choice.folders() ? " folders=" + join(result.path("folders")) : "") + choice.describe());
 			result.path("volumes")
 				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
-			JsonResponses.write(HttpServletResponse.SC_OK, result, response);
+			if (hasLines.get()) {
+				writeLine(lastLine().set("result", result), response);
+			}
+			else {
+				JsonResponses.write(HttpServletResponse.SC_OK, result, response);
+			}
 		}
 		catch (EngineException ex) {
 			ObservedRequests.add(request, reason(ex));
 			if (!response.isCommitted()) {
 				throw ex;
 			}
-			// Only audit the failure: the client aborted, and Tomcat closed the response.
+			// The lines have begun, or the client aborted and Tomcat closed the response.
 			ObservedRequests.failed(request, ex);
+			if (hasLines.get()) {
+				writeLine(lastLine().put("error", ex.getMessage()), response);
+			}
+		}
+	}
+
+	private static ObjectNode lastLine() {
+		return JsonNodeFactory.instance.objectNode().put("done", true);
+	}
+
+	private static void writeLine(JsonNode line, HttpServletResponse response) {
+		try {
+			response.setHeader("X-Accel-Buffering", "no");
+			JsonResponses.writeLine(line, response);
+		}
+		catch (IOException ex) {
+			// the restore goes on without its client, and the audit still needs its
+			// result
 		}
 	}
 

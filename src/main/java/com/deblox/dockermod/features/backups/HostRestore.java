@@ -52,7 +52,8 @@ record HostRestore(BackupFilter.Services services) {
 	 * Unpacks into a volume of the helper, so a broken archive creates nothing.
 	 * @param mayPassOn whether the client has left the choice of the node to the cluster
 	 */
-	JsonNode run(InputStream tar, RestoreSelection asked, boolean mayPassOn, RequestContext context) {
+	JsonNode run(InputStream tar, RestoreSelection asked, boolean mayPassOn, Consumer<JsonNode> progress,
+			RequestContext context) {
 		DataHost self = this.services.self();
 		return this.services.toolContainers().use((work) -> {
 			HelperContainer helper = HelperContainer.start(self, work, "restore",
@@ -66,7 +67,7 @@ record HostRestore(BackupFilter.Services services) {
 				.flatMap((project) -> this.services.projectBackups().findHome(project, asked.replaces()))
 				.filter((node) -> !node.equals(self.name()) && this.services.hosts().nodes().up().contains(node));
 			if (home.isPresent()) {
-				return this.services.unpacked().passOn(helper, home.get(), asked, context);
+				return this.services.unpacked().passOn(helper, home.get(), asked, progress, context);
 			}
 			ProjectCopy copy = (asked.copy() != null) ? ProjectCopy.of(saved, original, asked, context) : null;
 			JsonNode manifest = (copy != null) ? copy.manifest() : saved;
@@ -75,7 +76,7 @@ record HostRestore(BackupFilter.Services services) {
 				original.warnOfNewSecrets(saved, report::warn);
 			}
 			restore(new RestoreOrder(helper, work, manifest, ProjectRestore.of(manifest, self, this.services),
-					(copy != null) ? asked.ofCopy() : asked, report, context), copy);
+					(copy != null) ? asked.ofCopy() : asked, report, progress, context), copy);
 			return report.toJson();
 		});
 	}
@@ -254,9 +255,8 @@ record HostRestore(BackupFilter.Services services) {
 	/** Refuses a restore without volumes that would write nothing. */
 	private static void checkFoldersLeft(List<String> paths, RestoreSelection choice, ProjectRestore project) {
 		if (paths.isEmpty() ? (project.project() == null || !choice.leave().isEmpty()) : !choice.folders()) {
-			throw DataHost.refusal("Nothing was restored, because "
-					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
-							: "only folders are left: add --folders"));
+			throw RestoreCheck.refusal(paths.isEmpty() ? "--leave names all that the archive has: leave out less"
+					: "only folders are left: add --folders");
 		}
 	}
 

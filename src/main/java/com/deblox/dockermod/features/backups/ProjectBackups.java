@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -28,6 +27,7 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -74,12 +74,13 @@ final class ProjectBackups {
 	void checkHome(SavedProject saved, boolean replaces) {
 		List<String> homes = this.catalog.homesOf(here(saved).name(), saved.owner());
 		if (!homes.isEmpty() && !homes.contains(this.self.value())) {
-			throw refusal(saved.name() + " still has containers, volumes or networks on " + String.join(", ", homes)
-					+ ": name that node after the file. If its host is gone for good, run 'dockermod unregister "
-					+ homes.getFirst() + "'");
+			throw RestoreCheck
+				.refusal(saved.name() + " still has containers, volumes or networks on " + String.join(", ", homes)
+						+ ": name that node after the file. If its host is gone for good, run 'dockermod unregister "
+						+ homes.getFirst() + "'");
 		}
 		if (!replaces && !containersOf(saved).isEmpty()) {
-			throw refusal("the project " + saved.name()
+			throw RestoreCheck.refusal("the project " + saved.name()
 					+ " has containers: add --replace, which sets their data aside, or try the backup beside them with --as NAME");
 		}
 	}
@@ -117,8 +118,8 @@ final class ProjectBackups {
 	}
 
 	ProjectStarts.Outcome restore(SavedProject saved, Map<String, String> images, DeployData data,
-			RequestContext context) {
-		return this.starter.restore(here(saved), saved, images, data, context);
+			Consumer<JsonNode> progress, RequestContext context) {
+		return this.starter.restore(here(saved), saved, images, data, progress, context);
 	}
 
 	private @Nullable StoredProject findStored(SavedProject saved) {
@@ -168,10 +169,6 @@ final class ProjectBackups {
 		}
 	}
 
-	private static EngineException refusal(String reason) {
-		return new EngineException(ErrorCode.CONFLICT, null, "Nothing was restored, because " + reason);
-	}
-
 	/** Returns the saved files, and beside them those of the cluster that differ. */
 	private static Map<String, String> merge(SavedProject saved, @Nullable StoredProject stored,
 			Consumer<String> warn) {
@@ -212,7 +209,8 @@ final class ProjectBackups {
 		if (this.store.of(owner)
 			.stream()
 			.anyMatch((stored) -> stored.project().name().equals(name) && !stored.files().containsKey(marker))) {
-			throw refusal("the cluster has the files of a project " + name + ": choose another name for the copy");
+			throw RestoreCheck
+				.refusal("the cluster has the files of a project " + name + ": choose another name for the copy");
 		}
 		return this.files.layout(project, Map.of()).withoutFiles();
 	}

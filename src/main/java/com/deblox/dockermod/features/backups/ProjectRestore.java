@@ -120,7 +120,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		warnOfNewSecrets(manifest, warn);
 		String lack = lackOfSecrets(names, this.project.name());
 		if (!names.isEmpty() && starts) {
-			throw DataHost.refusal("Nothing was restored, because " + lack);
+			throw RestoreCheck.refusal(lack);
 		}
 		if (!names.isEmpty()) {
 			warn.accept("The project cannot start yet, because " + lack + ".");

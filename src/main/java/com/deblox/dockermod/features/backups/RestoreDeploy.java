@@ -14,6 +14,7 @@ import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Restores a project as a deploy of its saved version, with data. A dry run ends after
@@ -51,7 +52,7 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 		if (choice.dryRun()) {
 			deploy.findings().objections().forEach(report::fail);
 			this.order.services().images().preview(this.order);
-			report.put("loaded", plan.dumps().keySet().stream().map(Dump::container).toList());
+			report.put("loaded", plan.loadable());
 		}
 		else {
 			deploy(project, deploy, plan);
@@ -83,14 +84,19 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 	private void deploy(SavedProject project, ProjectStarts.Preview deploy, RestorePlan plan) {
 		ProjectBackups projects = this.order.services().projectBackups();
 		RestoreReport report = this.order.report();
+		this.order.progress()
+			.accept(JsonNodeFactory.instance.objectNode()
+				.put("project", project.name())
+				.put("dockerInstance", this.order.home().value()));
 		Map<String, String> images = this.order.services()
 			.images()
 			.provide(this.order, deploy.model(), ProjectStarts.asOwner(project.owner(), this.order.context()).caller());
 		projects.moveHere(project);
 		RestoredData data = new RestoredData(this.order, project, plan, deploy.containers());
-		ProjectStarts.Outcome outcome = projects.restore(project, images, data, this.order.context());
+		ProjectStarts.Outcome outcome = projects.restore(project, images, data, this.order.progress(),
+				this.order.context());
 		if (!outcome.hasData()) {
-			// an error has no output, so it repeats the lines about the volumes that stay
+			// not each client follows the output, which names the volumes that stay
 			throw DataHost.refusal("The project " + project.name() + " is not restored. " + outcome.error()
 					+ outcome.output()
 						.stream()
@@ -98,7 +104,6 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 						.map("\n"::concat)
 						.collect(Collectors.joining()));
 		}
-		report.put("output", outcome.output());
 		report.put("loaded", data.loaded());
 		report.put("started", outcome.error() == null);
 		data.formerVolume().ifPresent((volume) -> report.put("former", volume));

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -12,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /** One restore on the node that has unpacked its archive. */
 record RestoreOrder(HelperContainer unpacked, String work, JsonNode manifest, ProjectRestore saved,
-		RestoreSelection choice, RestoreReport report, RequestContext context) {
+		RestoreSelection choice, RestoreReport report, Consumer<JsonNode> progress, RequestContext context) {
 
 	BackupFilter.Services services() {
 		return this.saved.services();

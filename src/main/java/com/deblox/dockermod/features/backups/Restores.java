@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -18,7 +19,6 @@ import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -34,9 +34,11 @@ public record Restores(Cluster cluster, RoleRights rights) {
 	/**
 	 * Creates the volumes of a backup.
 	 * @param node their node, or {@code null} for this one
+	 * @param progress gets the lines of the deploy, on this thread
 	 * @return the names of the volumes and folders
 	 */
-	JsonNode restore(@Nullable String node, InputStream tar, RestoreSelection choice, RequestContext context) {
+	JsonNode restore(@Nullable String node, InputStream tar, RestoreSelection choice, Consumer<JsonNode> progress,
+			RequestContext context) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
 		if (choice.copy() != null) {
@@ -60,7 +62,8 @@ public record Restores(Cluster cluster, RoleRights rights) {
 			return unchecked(target, tar);
 		}
 		return send(this.cluster, target,
-				choice.addTo(PATH).with(ANY_NODE, (node == null && choice.starts()) ? true : null), tar, context);
+				choice.addTo(PATH).with(ANY_NODE, (node == null && choice.starts()) ? true : null), tar, progress,
+				context);
 	}
 
 	/**
@@ -80,13 +83,12 @@ public record Restores(Cluster cluster, RoleRights rights) {
 		return report.toJson();
 	}
 
-	static JsonNode send(Cluster cluster, NodeName target, DockerPath path, InputStream tar, RequestContext context) {
-		return JsonMapper.shared()
-			.readTree(Moves
-				.execute(cluster, target,
-						EngineRequest.of("POST", path, context, Deadline.untilCallerLeaves())
-							.withStreaming(StreamOptions.of(tar)))
-				.takeBody());
+	static JsonNode send(Cluster cluster, NodeName target, DockerPath path, InputStream tar,
+			Consumer<JsonNode> progress, RequestContext context) {
+		return RestoreProgress.read(Moves.execute(cluster, target,
+				EngineRequest.of("POST", path.with(RestoreProgress.WANTED, true), context, Deadline.untilCallerLeaves())
+					.withStreaming(StreamOptions.of(tar))),
+				progress);
 	}
 
 }

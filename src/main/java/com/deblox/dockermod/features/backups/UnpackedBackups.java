@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.EngineClient;
@@ -100,16 +101,17 @@ record UnpackedBackups(Cluster cluster, DataHosts hosts, ToolContainers tools) {
 				FolderRestore.treesOf(DockerFormat.texts(manifest.path("folders"))).stream())
 			.toList(), "absent").text();
 		if (!absent.isEmpty()) {
-			throw DataHost.refusal("Nothing was restored, because the available volumes " + volume + " lack "
-					+ absent.replace('\0', ' ').strip() + ": bring their host back, or copy the rest by hand");
+			throw RestoreCheck.refusal("the available volumes " + volume + " lack " + absent.replace('\0', ' ').strip()
+					+ ": bring their host back, or copy the rest by hand");
 		}
 	}
 
 	/** Lets another node restore what a helper of this one has unpacked. */
-	JsonNode passOn(HelperContainer helper, NodeName home, RestoreSelection choice, RequestContext context) {
+	JsonNode passOn(HelperContainer helper, NodeName home, RestoreSelection choice, Consumer<JsonNode> progress,
+			RequestContext context) {
 		this.cluster.node(home.value()).require(Capability.RESTORE_DEPLOYS, "cannot take over a restore");
 		return Restores.send(this.cluster, home, choice.from(volumeOf(helper).name()).addTo(Restores.PATH),
-				InputStream.nullInputStream(), context);
+				InputStream.nullInputStream(), progress, context);
 	}
 
 }

@@ -21,9 +21,9 @@
 @ApplicationModule(id = "backups",
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
-				"formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions", "helpers",
-				"projectfiles", "recreation", "holds", "snapshots", "secrets", "compose", "replication", "settings",
-				"problems", "updates", "rights" })
+				"formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
+				"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "snapshots", "secrets",
+				"compose", "replication", "settings", "problems", "updates", "rights" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -27,6 +28,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.features.secrets.Secret;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -87,11 +89,12 @@ public final class ProjectStarts {
 	 * @param images the image of each service
 	 */
 	public Outcome restore(ProjectId project, SavedProject saved, Map<String, String> images, DeployData data,
-			RequestContext context) {
+			Consumer<JsonNode> progress, RequestContext context) {
 		AtomicBoolean keepsData = new AtomicBoolean();
 		return ComposeRuns.unchecked(() -> {
 			RunOutput output = this.sequence.start(callOf(project, DeployRequest.restore(saved, images, null), context),
 					data, keepsData);
+			output.forwardTo(progress);
 			String error = null;
 			try {
 				output.await(ComposeRuns.LONGEST_WAIT);

@@ -308,7 +308,8 @@ class BackupJournalsTests {
 						new ByteArrayInputStream(manifest))::readAllBytes)
 				.get());
 			JsonNode result = new HostRestore(this.services).run(tar,
-					new RestoreSelection(true, List.of(), false, null, List.of()), false, RequestContext.ofNode());
+					new RestoreSelection(true, List.of(), false, null, List.of()), false, (line) -> {
+					}, RequestContext.ofNode());
 			assertThat(this.hasFailed || result.path("complete").asBoolean()).as(result.toString()).isTrue();
 		}
 

@@ -11,13 +11,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.frontends.api.AuditedApi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,7 +70,7 @@ class BackupsApiTests extends AuditedApi {
 	@Test
 	void restoreTakesMoreThanEveryLimitOfBodies() {
 		given(this.restores.restore(eq("node2"), any(),
-				eq(new RestoreSelection(false, List.of(), false, null, List.of())), any()))
+				eq(new RestoreSelection(false, List.of(), false, null, List.of())), any(), any()))
 			.willAnswer((call) -> {
 				long size = call.<InputStream>getArgument(1).transferTo(OutputStream.nullOutputStream());
 				return JsonMapper.shared()
@@ -79,6 +82,19 @@ class BackupsApiTests extends AuditedApi {
 					.build());
 		assertThat(json(response).path("size").asLong()).isEqualTo(128L << 20);
 		assertAudited("POST /cluster/backups/restore node=node2 volumes=a,b");
+	}
+
+	@Test
+	void restoreSendsLinesOnlyToAClientThatAsksForThem() {
+		given(this.restores.restore(any(), any(), any(), any(), any())).willAnswer((call) -> {
+			call.<Consumer<JsonNode>>getArgument(3).accept(JsonMapper.shared().readTree("{\"line\": \"one\"}"));
+			call.<Consumer<JsonNode>>getArgument(3).accept(JsonMapper.shared().readTree(""));
+			throw DataHost.refusal("rolled back");
+		});
+		String path = "/cluster/backups/restore?start=true";
+		assertThat(post(path, "").statusCode()).isEqualTo(409);
+		assertThat(send(request("POST", path).header("Accept", RestoreProgress.TYPE).build()).body().lines())
+			.containsExactly("{\"line\":\"one\"}", "", "{\"done\":true,\"error\":\"rolled back\"}");
 	}
 
 	private static EngineResponse archive(InputStream content) {

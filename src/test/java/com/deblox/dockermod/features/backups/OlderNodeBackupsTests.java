@@ -27,7 +27,8 @@ class OlderNodeBackupsTests {
 		InputStream archive = new ByteArrayInputStream(new byte[512]);
 		JsonNode result = new Restores(cluster, mock()).restore("old", archive,
 				new RestoreSelection(true, List.of(), true, null, List.of(), false, List.of(), Map.of(), true, null),
-				Requests.ORIGIN);
+				(line) -> {
+				}, Requests.ORIGIN);
 		assertThat(result.toString()).contains("\"checked\":false", "\"complete\":false", "old has an older version");
 		assertThat(archive).isEmpty();
 		assertThat(cluster.engine("old").asked).isEmpty();
@@ -37,7 +38,8 @@ class OlderNodeBackupsTests {
 	void restoreOfACopyWhenTargetIsOlderNamesIt() {
 		FakeCluster cluster = new FakeCluster(NodeFixtures.lacking("old", Capability.RESTORE_COPIES));
 		assertThatThrownBy(() -> new Restores(cluster, mock()).restore("old", InputStream.nullInputStream(),
-				new RestoreSelection(true, List.of("/srv/part"), true, "try", List.of()), Requests.ORIGIN))
+				new RestoreSelection(true, List.of("/srv/part"), true, "try", List.of()), (line) -> {
+				}, Requests.ORIGIN))
 			.hasMessageStartingWith("old has an older version of DockerMod, which cannot restore a project under");
 		assertThat(cluster.engine("old").asked).isEmpty();
 	}

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -54,6 +55,28 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 		assertThat(dockermod(0, "restore", tar, "--replace", "--service", "db").err())
 			.contains("return to the version of the backup: web.");
 		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/new /own/new");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void outputIsLiveAndTheRestoreOutlastsItsClient() throws IOException {
+		String tar = backUpAndMigrate();
+		Path out = this.folder.resolve("out");
+		Process client = Dockermod.start(node1, out, this.folder.resolve("err"), "restore", tar, "--replace", "--load",
+				"db=cat >/d/rows; until rm /go; do sleep 0.2; done");
+		try {
+			await(120).untilAsserted(() -> assertThat(out).content()
+				.containsSubsequence("The plan for the project shop on node2", "Data on node2  Restored",
+						"shop-db-1  Loading its dump"));
+			assertThat(client.isAlive()).isTrue();
+		}
+		finally {
+			client.destroyForcibly();
+		}
+		sh("shop-db-1", "touch /go");
+		await(60).untilAsserted(() -> assertThat(node1.send("GET", "/cluster/audit?what=shop_data").text())
+			.contains("replace=true load=db"));
+		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/old /own/old");
 	}
 
 	@Test

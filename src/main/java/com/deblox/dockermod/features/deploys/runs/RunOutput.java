@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -15,12 +16,15 @@ import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import org.jspecify.annotations.Nullable;
+import org.springframework.modulith.NamedInterface;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The output of one run of compose, as lines of JSON. Clients can start to read it at any
  * time, and none of them delays the run. Thread-safe.
  */
+@NamedInterface("output")
 public final class RunOutput {
 
 	private static final int MOST_LINES = 500;
@@ -37,6 +41,8 @@ public final class RunOutput {
 	private final Runnable whenOver;
 
 	private volatile UnaryOperator<String> concealer = UnaryOperator.identity();
+
+	private @Nullable Consumer<JsonNode> listener;
 
 	private long written;
 
@@ -142,13 +148,25 @@ public final class RunOutput {
 		return this.isOver;
 	}
 
-	public synchronized void add(Map<String, ?> message) {
+	public synchronized void add(Object message) {
 		if (this.lines.size() == MOST_LINES) {
 			this.lines.removeFirst();
 		}
 		this.lines.addLast(JsonMapper.shared().writeValueAsString(message));
 		this.written++;
 		notifyAll();
+		if (this.listener != null && !this.isOver) {
+			this.listener.accept(JsonMapper.shared().readTree(this.lines.getLast()));
+		}
+	}
+
+	/**
+	 * Passes all lines but the last one to the work that this run is a part of.
+	 * @param listener must not block
+	 */
+	public synchronized void forwardTo(Consumer<JsonNode> listener) {
+		this.lines.stream().map(JsonMapper.shared()::readTree).filter((line) -> !line.has("done")).forEach(listener);
+		this.listener = listener;
 	}
 
 	/** Returns the lines so far, and all further ones. */
