@@ -72,9 +72,14 @@ public final class DomainsCommand implements Runnable {
 			description = "Asks for a new certificate now, also during the pause after a failed order. Each order counts against the limits of the CA.")
 	int renew(@Parameters(paramLabel = "DOMAIN", description = "The domain, without a path") String domain,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		boolean hasOwn = ask("GET", PATH, null).path("domains")
+			.valueStream()
+			.anyMatch((site) -> CliJson.text(site, "domain").equalsIgnoreCase(domain)
+					&& CliJson.text(site.path("certificate"), "source").equals("own"));
 		return change("POST", DockerPath.of("cluster", "domains", domain, "renew"), dryRun,
-				"The cluster " + (dryRun ? "would ask" : "asks") + " for a new certificate for " + domain
-						+ ". 'dockermod domains' shows the result.");
+				"The cluster " + (dryRun ? "would ask" : "asks") + " for a new certificate for " + domain + (hasOwn
+						? ". Visitors get the added certificate until 'dockermod ingress remove-certificate' removes it."
+						: ". 'dockermod domains' shows the result."));
 	}
 
 	@Command(

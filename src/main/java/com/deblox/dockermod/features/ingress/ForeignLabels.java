@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -37,18 +36,13 @@ final class ForeignLabels {
 	}
 
 	/**
-	 * Describes such a label, unless one of the site's own middlewares protects it.
+	 * Describes such a label, unless our middlewares protect each of the routes.
 	 * @param labels the labels of a container or a service with a domain
 	 * @param stored finds a middleware of the cluster by its name
 	 */
 	static Optional<IngressException> findLostProtection(JsonNode labels,
 			Function<String, @Nullable Middleware> stored) {
-		if (labels.propertyNames()
-			.stream()
-			.filter((label) -> SiteLabels.withoutRoute(label).equals(Labels.MIDDLEWARES))
-			.filter((label) -> labels.has(label.replace(Labels.MIDDLEWARES, Labels.DOMAIN)))
-			.flatMap((label) -> namesIn(labels.path(label)))
-			.anyMatch((name) -> Middleware.protects(stored.apply(name)))) {
+		if (protectsEachRoute(labels, stored)) {
 			return Optional.empty();
 		}
 		Set<String> harmless = labels.propertyNames()
@@ -67,7 +61,19 @@ final class ForeignLabels {
 					"its site is open to everybody, because the ingress hosts do not read its label "
 							+ BadRequests.shown(label),
 					"store the password or the allow list with 'dockermod ingress add-middleware', and name it in the label "
-							+ Labels.MIDDLEWARES + ". If the site is public, remove the other proxy's labels"));
+							+ Labels.MIDDLEWARES
+							+ ". If the site or a part of it is public, remove the other proxy's labels"));
+	}
+
+	/** An empty label opens a named route on purpose. */
+	private static boolean protectsEachRoute(JsonNode labels, Function<String, @Nullable Middleware> stored) {
+		Stream<String> named = labels.propertyNames()
+			.stream()
+			.filter((label) -> label.startsWith(Labels.MIDDLEWARES + ".")
+					&& !labels.path(label).asString("").isBlank());
+		return Stream.concat(Stream.of(Labels.MIDDLEWARES), named)
+			.allMatch(
+					(label) -> namesIn(labels.path(label)).anyMatch((name) -> Middleware.protects(stored.apply(name))));
 	}
 
 	private static Stream<String> namesIn(JsonNode label) {

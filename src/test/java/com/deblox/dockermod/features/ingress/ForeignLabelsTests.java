@@ -27,6 +27,8 @@ class ForeignLabelsTests {
 			"traefik.http.routers.a.middlewares=b,c traefik.http.middlewares.b.compress=true",
 			"traefik.http.routers.a.middlewares=b@file traefik.http.middlewares.b.compress=true",
 			"traefik.http.routers.a.middlewares=b dockermod.middlewares=small",
+			"traefik.http.routers.a.middlewares=b dockermod.domain.x=a.test/x dockermod.middlewares.x=office",
+			"traefik.http.routers.a.middlewares=b dockermod.middlewares=office dockermod.domain.x=x.test dockermod.middlewares.x=small",
 			"traefik.http.routers.a.middlewares=b dockermod.middlewares=" })
 	void createWhenOnlyAnotherProxyWouldProtectTheSiteWarns(String labels) {
 		assertThat(warnings(labels)).singleElement()
@@ -40,6 +42,7 @@ class ForeignLabelsTests {
 			"traefik.http.routers.frontend.entrypoints=web", "traefik.http.routers.a.middlewares=",
 			"traefik.http.routers.a.middlewares=B@docker traefik.http.middlewares.B.redirectScheme.scheme=https",
 			"traefik.http.routers.a.middlewares=b dockermod.middlewares=small,office",
+			"traefik.http.routers.a.middlewares=b dockermod.middlewares=office dockermod.domain.x=a.test/x dockermod.middlewares.x=",
 			"traefik.http.routers.a.middlewares=b dockermod.domain=" })
 	void createWhenNoProtectionIsLostDoesNotWarn(String labels) {
 		assertThat(warnings(labels)).isEmpty();
