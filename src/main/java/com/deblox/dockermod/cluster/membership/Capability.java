@@ -49,6 +49,9 @@ public enum Capability {
 	 */
 	SITE_OPTIONS,
 
+	/** It can deploy in the place of a home whose disk is full. */
+	FULL_HOMES,
+
 	/** It restores a project as a deploy, and rolls the data of such a deploy back. */
 	RESTORE_DEPLOYS,
 

@@ -17,6 +17,8 @@ public record DiskSpace(long free, long total, @Nullable Instant fullSince, Stri
 
 	private static final long ROOM = 1L << 30;
 
+	private static final long ROOM_FOR_FILES = 100L << 20;
+
 	public DiskSpace(long free, long total, @Nullable Instant fullSince) {
 		this(free, total, fullSince, "");
 	}
@@ -24,6 +26,11 @@ public record DiskSpace(long free, long total, @Nullable Instant fullSince, Stri
 	/** A large disk counts as nearly full long before containers fail. */
 	boolean hasRoom() {
 		return this.fullSince == null || this.free >= ROOM;
+	}
+
+	/** Whether even the node's own files may not fit. */
+	public boolean isExhausted() {
+		return this.fullSince != null && this.free < ROOM_FOR_FILES;
 	}
 
 }

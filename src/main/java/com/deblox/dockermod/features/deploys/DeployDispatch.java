@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a request for a project to the node that does the work: to its home, or for a
- * deploy to a substitute while the home is unavailable.
+ * deploy to a substitute while the home is unavailable or full.
  */
 record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployHolds holds, DeployTurns turns,
 		SecretStore secrets) {
@@ -57,7 +57,7 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 	EngineResponse send(ProjectId project, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			byte @Nullable [] body, RequestContext context) {
 		Node home = this.cluster.node(project.node());
-		NodeName runner = (verb == ComposeVerb.DOWN) ? home.name() : this.places.runnerOf(project);
+		NodeName runner = (verb == ComposeVerb.DOWN) ? home.name() : this.places.runnerOf(project, context.caller());
 		if (!runner.equals(home.name()) && this.nodes.lackedLast(home.name(), Capability.HOLDS)) {
 			throw new EngineException(ErrorCode.NODE_LOST, home.name(), home.name()
 					+ " is unavailable, and has an older version of DockerMod, which "

@@ -254,7 +254,7 @@ public final class Projects implements Secrets.Deployments {
 			.stream()
 			.filter((node) -> node.state() == NodeState.UP)
 			.forEach((node) -> node.require(Capability.SNAPSHOTS, Snapshots.LACK));
-		return this.places.runnerOf(project);
+		return this.places.runnerOf(project, target.context().caller());
 	}
 
 	/** Waits until no other change holds a project, and keeps it for the client. */

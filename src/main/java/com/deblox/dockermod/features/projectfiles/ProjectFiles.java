@@ -297,7 +297,7 @@ public final class ProjectFiles {
 					: ProjectDraft.versionsOf(current);
 			lines.add("The folder " + layout.folder() + " on " + project.node()
 					+ " gets these files with the first deploy after "
-					+ "that host is back. Until then, do not run 'docker compose up' there.");
+					+ "that host is back and has room. Until then, do not run 'docker compose up' there.");
 		}
 		if (!this.store.put(project, layout, draft.files(), previous(project, current, current), mounted, inFolder,
 				context.caller())) {

@@ -3,10 +3,13 @@ package com.deblox.dockermod.core.images;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
@@ -53,6 +56,37 @@ class ImageCopyLabTests extends LabTests {
 		}
 		finally {
 			restartSecondHost("--strict");
+		}
+	}
+
+	@Test
+	void deployOverASlowLinkShowsTheProgressOfTheCopy() throws IOException, InterruptedException {
+		byte[] base = new byte[10 * BASE];
+		new Random().nextBytes(base);
+		Files.write(this.folder.resolve("base"), base);
+		Files.writeString(this.folder.resolve("Dockerfile"),
+				"FROM busybox\nLABEL org.testcontainers=true\nCOPY base /");
+		MoveLab.onDaemon("node1", "build -q -t layered:1", this.folder.toString());
+		DeployLab shop = new DeployLab(this.folder.resolve("shop"), node1);
+		shop.write("compose.yaml",
+				"""
+						services:
+						  web: {image: 'layered:1', command: sleep 1000, stop_signal: SIGKILL, environment: ['constraint:node==node2']}
+						networks: {default: {labels: {dockermod.placement: spread}}}
+						""");
+		Path out = this.folder.resolve("out");
+		breaks("slow", "node2", "100ms", "3%");
+		Process deploy = Dockermod.start(node1, out, this.folder.resolve("err"), shop.words("--pull", "never"));
+		try {
+			await(90).untilAsserted(() -> assertThat(out).content().contains("Copying from node1 to node2: "));
+			lab.run("slow", "node2", "0ms", "0%");
+			assertThat(deploy.waitFor(Duration.ofMinutes(2))).isTrue();
+			assertThat(deploy.exitValue()).as(Files.readString(this.folder.resolve("err"))).isZero();
+		}
+		finally {
+			deploy.destroyForcibly();
+			lab.run("slow", "node2", "0ms", "0%");
+			shop.clean();
 		}
 	}
 

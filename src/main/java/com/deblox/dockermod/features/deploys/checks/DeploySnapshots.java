@@ -88,7 +88,7 @@ public record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, Pr
 		if (!this.files.isHome(project)) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "This deploy changes " + path + ", which belongs into "
 					+ folder + " on " + project.node()
-					+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
+					+ ", and that host is unavailable or full: leave those files as they were, or deploy when it is back");
 		}
 		if (request.origin().isRemote() && UnixPaths.isIn(path, List.of(".."))
 				&& request.options().snapshots().containsKey(path)) {

@@ -94,6 +94,9 @@ public final class DraftChecker {
 		ProjectLayout layout = request.layout();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
+		if (!waiting.hasHome() && this.places.isUp(new NodeName(project.node()))) {
+			waiting = waiting.withFullHome(ProjectContainers.rowsOf(existing));
+		}
 		DeployPlan plan;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,

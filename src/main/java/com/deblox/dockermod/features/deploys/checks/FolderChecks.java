@@ -104,9 +104,9 @@ record FolderChecks(ProjectFiles files) {
 		ProjectDraft draft = request.draft();
 		String folder = request.layout().folder() + " on " + project.node();
 		if (request.savesInFolder() && stored == null && !this.files.isHome(project)) {
-			findings
-				.object("Somebody has started the project from " + folder + ", which is unavailable, and the cluster "
-						+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
+			findings.object("Somebody has started the project from " + folder
+					+ ", which is unavailable or full, and the cluster "
+					+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
 		}
 		if (request.savesInFolder() && stored != null && stored.inFolder() != null && !request.origin().isRemote()) {
 			stored.files().forEach((name, text) -> {

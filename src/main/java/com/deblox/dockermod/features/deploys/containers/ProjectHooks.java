@@ -61,7 +61,7 @@ public record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore s
 	private Hooks ask(NodeName home, ContainerDetails container, RequestContext context, boolean hasHooks) {
 		String name = container.label(Labels.PROJECT);
 		NodeResponse response = this.cluster
-			.executeOn(List.of(this.places.runnerOf(this.places.projectOf(container))),
+			.executeOn(List.of(this.places.readerOf(this.places.projectOf(container))),
 					EngineRequest.of("POST", ComposeVerb.HOOKS.path().with("project", name).with("home", home.value()),
 							context, Deadline.in(TIME)))
 			.getFirst();

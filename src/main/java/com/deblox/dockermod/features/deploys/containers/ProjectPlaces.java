@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys.containers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -150,18 +151,30 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	}
 
 	/**
-	 * Returns the node that deploys a project: its home, or else this one or any other
-	 * that can.
+	 * Returns the node that deploys a project. If the disk of its home is full, a project
+	 * that spans hosts does without it.
 	 */
-	public NodeName runnerOf(ProjectId project) {
+	public NodeName runnerOf(ProjectId project, Caller caller) {
 		Node home = this.cluster.node(project.node());
-		return (home.state() == NodeState.UP) ? home.name()
-				: this.cluster.nodes()
-					.stream()
-					.filter((node) -> node.state() == NodeState.UP && !node.lacks(Capability.HOLDS))
-					.map(Node::name)
-					.max(Comparator.comparing(self()::equals))
-					.orElse(home.name());
+		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() && !home.lacks(Capability.HOLDS)
+				&& indexed(project.name(), caller)
+					.anyMatch((entry) -> homeOf(entry).equals(project.node()) && !entry.node().equals(home.name()));
+		return avoidsHome ? findSubstitute().filter((node) -> node.hasRoom() && !node.lacks(Capability.FULL_HOMES))
+			.map(Node::name)
+			.orElseGet(() -> readerOf(project)) : readerOf(project);
+	}
+
+	/** Returns the node that reads the files of a project: its home, if that is up. */
+	NodeName readerOf(ProjectId project) {
+		Node home = this.cluster.node(project.node());
+		return (home.state() == NodeState.UP) ? home.name() : findSubstitute().orElse(home).name();
+	}
+
+	private Optional<Node> findSubstitute() {
+		return this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.state() == NodeState.UP && !node.lacks(Capability.HOLDS))
+			.max(Comparator.comparing(Node::hasRoom).thenComparing((node) -> node.name().equals(self())));
 	}
 
 	public List<String> unavailableHosts() {
@@ -182,7 +195,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 			.distinct();
 	}
 
-	boolean isUp(NodeName host) {
+	public boolean isUp(NodeName host) {
 		return this.cluster.nodes()
 			.stream()
 			.anyMatch((node) -> node.name().equals(host) && node.state() == NodeState.UP);

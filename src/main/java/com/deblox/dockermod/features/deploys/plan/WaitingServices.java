@@ -7,14 +7,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.LostReplicas;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -23,8 +27,26 @@ import tools.jackson.databind.JsonNode;
  *
  * @param hasHome whether the home of the project runs the deploy
  * @param lost the replicas on unavailable hosts
+ * @param onFullHome the services with data on a home that is up, and whose disk is full.
+ * Without such a home, it is {@code null}
  */
-public record WaitingServices(ProjectId project, boolean hasHome, List<LostReplicas.Replica> lost) {
+public record WaitingServices(ProjectId project, boolean hasHome, List<LostReplicas.Replica> lost,
+		@Nullable Set<String> onFullHome) {
+
+	public WaitingServices(ProjectId project, boolean hasHome, List<LostReplicas.Replica> lost) {
+		this(project, hasHome, lost, null);
+	}
+
+	/**
+	 * Notes that the home is up, and that only its disk keeps it from running the deploy.
+	 */
+	public WaitingServices withFullHome(List<ContainerSummary> containers) {
+		return new WaitingServices(this.project, false, this.lost, containers.stream()
+			.filter((row) -> ProjectContainers.nodeOf(row).value().equals(this.project.node())
+					&& row.mounts().anyMatch((mount) -> mount.isWritable() && (mount.isBind() || mount.isVolume())))
+			.map((row) -> row.label(Labels.SERVICE))
+			.collect(Collectors.toSet()));
+	}
 
 	public Set<String> withLost(Set<String> services) {
 		return Stream.concat(services.stream(), this.lost.stream().map(LostReplicas.Replica::service))
@@ -91,10 +113,10 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 	}
 
 	/**
-	 * Whether a service would get its first container on the home, or new files in the
-	 * home's folder.
+	 * Whether a service would get a container that is tied to the home, or new files in
+	 * the home's folder.
 	 */
-	private static boolean needsHome(DeployStep step, ComposeModel model, Set<String> outdated) {
+	private boolean needsHome(DeployStep step, ComposeModel model, Set<String> outdated) {
 		JsonNode service = model.entry("services", step.service());
 		List<String> sources = service.path("volumes")
 			.valueStream()
@@ -105,7 +127,8 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 					|| service.path("ports").findValue("published") != null
 					|| sources.stream().anyMatch((source) -> !source.isEmpty() && !source.endsWith(FileVolume.KEY));
 		}
-		return step.is(Action.RECREATE) && outdated.contains(step.service()) && model.mountsFolder(step.service());
+		return step.is(Action.RECREATE) && ((outdated.contains(step.service()) && model.mountsFolder(step.service()))
+				|| (this.onFullHome != null && this.onFullHome.contains(step.service())));
 	}
 
 	/**
@@ -126,6 +149,10 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 	}
 
 	private String needsHome() {
+		if (this.onFullHome != null) {
+			return " needs " + this.project.node()
+					+ ", the project's home, whose disk is full. 'dockermod problems' shows what takes the room";
+		}
 		return " needs " + this.project.node() + ", the project's home, which is unavailable. Bring "
 				+ this.project.node() + " back, or give up its containers and volumes with 'dockermod unregister "
 				+ this.project.node() + "'";

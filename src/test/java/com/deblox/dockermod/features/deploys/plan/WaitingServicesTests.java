@@ -6,7 +6,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.LostReplicas;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
@@ -50,6 +52,20 @@ class WaitingServicesTests {
 	}
 
 	@Test
+	void markWhenTheHomeIsFullLeavesAloneWhatHasDataThere() {
+		Map<String, DeployStep> steps = new TreeMap<>();
+		List.of("db", "proxy", "site").forEach((name) -> steps.put(name, new DeployStep(name, Action.RECREATE, "", 1)));
+		new WaitingServices(SHOP, false, List.of())
+			.withFullHome(List.of(container("db", "home", true), container("proxy", "home", false),
+					container("site", "other", true)))
+			.mark(steps, MODEL, Set.of());
+		assertThat(steps.values()).map(DeployStep::action)
+			.containsExactly(Action.WAIT, Action.RECREATE, Action.RECREATE);
+		assertThat(WaitingServices.describe(List.copyOf(steps.values()))).contains("disk is full")
+			.doesNotContain("unregister");
+	}
+
+	@Test
 	void markWhenNoServiceIsLeftRefusesWithTheWayOut() {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> mark("db", Action.CREATE))
 			.withMessageContainingAll("all its services", "dockermod unregister home");
@@ -61,6 +77,12 @@ class WaitingServicesTests {
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> new WaitingServices(SHOP, false, List.of()).checkRollsOut(true, false))
 			.withMessageContaining("dockermod unregister home");
+	}
+
+	private static ContainerSummary container(String service, String host, boolean writes) {
+		return new ContainerSummary(JsonMapper.shared().readTree("""
+				{"dockermod.node": "%s", "Labels": {"%s": "%s"}, "Mounts": [{"Type": "bind", "RW": %s}]}
+				""".formatted(host, Labels.SERVICE, service, writes)));
 	}
 
 	private static String mark(String lost, Action action) {

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,15 +57,17 @@ class SpreadLabTests extends LabTests {
 		assertThat(hosts()).isEqualTo(hosts);
 	}
 
-	@Test
-	void deployWhenADiskIsFullReplacesItsReplicaOnAnotherHost() throws IOException {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void deployWhenADiskIsFullReplacesItsReplicaOnAnotherHost(boolean isHome) throws IOException {
 		String root = lab.folder().resolve("node3/docker").toString();
 		breaks("kill-engine", "node3");
 		Lab.execute(List.of("bash", "-ec", "cd $0; mount -t tmpfs -o size=64m tmpfs $0; cp engine-id $0", root));
 		try {
 			lab.run("start-engine", "node3");
 			awaitWhole();
-			deploy("1");
+			write("1");
+			new DeployLab(this.shop.folder(), isHome ? node3 : node1).deploy();
 			assertThat(hosts()).contains("node3");
 			MoveLab.onDaemon("node3", "run -d --name chatty busybox seq 100000");
 			MoveLab.onDaemon("node3", "wait chatty");
@@ -72,12 +76,19 @@ class SpreadLabTests extends LabTests {
 					"The log of chatty takes at least", "truncate -s 0 " + root));
 			assertThat(Dockermod.run(node1, "doctor").out()).contains("node3 has a nearly full disk");
 
-			assertThat(deploy("2")).contains("whose host has a full disk");
+			String output = deploy("2");
+			assertThat(output).contains("whose host has a full disk");
+			assertThat(output.contains("on node3 gets these files with the first deploy")).as(output).isEqualTo(isHome);
 
 			assertThat(DeployLab.names()).containsExactly("shop-web-1", "shop-web-2", "shop-web-3");
 			assertThat(hosts()).containsOnly("node1", "node2");
 			write("3, 'constraint:node==node3'");
 			assertThat(this.shop.tryDeploy().err()).contains("node3", "no space left on device");
+			Files.delete(Path.of(root, "filler"));
+			await(60).untilAsserted(() -> assertThat(problems(node1)).doesNotContain("disk-full"));
+			write("2");
+			this.shop.deploy("--force-recreate");
+			assertThat(hosts()).containsExactlyInAnyOrderElementsOf(Lab.NODES);
 		}
 		finally {
 			Files.deleteIfExists(Path.of(root, "filler"));
