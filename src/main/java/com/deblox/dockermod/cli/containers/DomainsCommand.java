@@ -145,12 +145,15 @@ public final class DomainsCommand implements Runnable {
 			Table table = new Table("TIME", "INGRESS", "VISITOR", "STATUS", "DURATION", "REPLICA", "RETRIES",
 					"REQUEST");
 			answer.path("requests")
-				.forEach((request) -> table.row(CliJson.text(request, "time").replaceFirst("\\.\\d+", ""),
-						CliJson.text(request, "ingress"), CliJson.text(request, "visitor"),
-						CliJson.text(request, "status"), Math.round(request.path("seconds").asDouble(0) * 1000) + "ms",
-						CliJson.text(request, "replica").isEmpty() ? Listing.NONE : CliJson.text(request, "replica"),
-						CliJson.text(request, "retries"),
-						CliJson.text(request, "method") + " " + CliJson.text(request, "path")));
+				.forEach(
+						(request) -> table.row(CliJson.text(request, "time").replaceFirst("\\.\\d+", ""),
+								CliJson.text(request, "ingress"), CliJson.text(request, "visitor"),
+								(request.path("status").asInt(0) == 0) ? Listing.NONE : CliJson.text(request, "status"),
+								Math.round(request.path("seconds").asDouble(0) * 1000) + "ms",
+								CliJson.text(request, "replica").isEmpty() ? Listing.NONE
+										: CliJson.text(request, "replica"),
+								CliJson.text(request, "retries"),
+								CliJson.text(request, "method") + " " + CliJson.text(request, "path")));
 			table.print(this.parent.out());
 		}
 		CliJson.texts(answer, "missing").forEach(this.parent.err()::printNow);

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.util.List;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,17 @@ record Replica(String id, String node, String owner, String project, String serv
 
 	boolean isSticky() {
 		return this.options != null && this.options.sticky();
+	}
+
+	/**
+	 * Names the cookie of a sticky session, which the paths at one port of a service
+	 * share.
+	 */
+	String cookie() {
+		String service = this.project.isEmpty() ? this.site.toString() : title();
+		return "dockermod-" + Sha256
+			.hex(this.owner + " " + service + " " + scheme() + Objects.requireNonNull(this.endpoint).applicationPort())
+			.substring(0, 8);
 	}
 
 	boolean sharesProjectWith(Replica other) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,7 +73,11 @@ final class ReplicaProbes {
 			.toList());
 		this.probed = List.copyOf(byKey.values());
 		this.protocols.retain(byKey.keySet());
-		this.protocols.check(this.probed.stream().filter(this::answers).toList());
+		List<Replica> connected = this.probed.stream().filter(this::answers).toList();
+		this.protocols.check(connected);
+		connected
+			.forEach((replica) -> this.silent.compute(replica.key(), (key, since) -> this.protocols.isSilent(replica)
+					? Objects.requireNonNullElseGet(since, this.clock::instant) : null));
 	}
 
 	private void connect(List<Replica> replicas) {
@@ -84,7 +89,6 @@ final class ReplicaProbes {
 			String key = replicas.get(i).key();
 			if (results.get(i)) {
 				this.answering.add(key);
-				this.silent.remove(key);
 			}
 			else {
 				this.answering.remove(key);
@@ -123,6 +127,9 @@ final class ReplicaProbes {
 		return reasons;
 	}
 
+	/**
+	 * Returns since when a replica has accepted no connection, or answered no request.
+	 */
 	@Nullable Instant silentSince(Replica replica) {
 		return this.silent.get(replica.key());
 	}

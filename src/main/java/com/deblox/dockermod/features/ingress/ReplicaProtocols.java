@@ -16,8 +16,9 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 
 /**
- * Checks the protocol of each replica once, and a wrong one again and again. The checks
- * run in the background, so a slow application holds up no routes. For one thread.
+ * Checks the protocol of each replica once, and a wrong or silent one again and again.
+ * The checks run in the background, so a slow application holds up no routes. For one
+ * thread.
  */
 final class ReplicaProtocols {
 
@@ -47,7 +48,7 @@ final class ReplicaProtocols {
 	void check(List<Replica> replicas) {
 		List<CompletableFuture<?>> first = new ArrayList<>();
 		for (Replica replica : replicas) {
-			if (!fits(replica) && !this.running.containsKey(replica.key())) {
+			if ((!fits(replica) || isSilent(replica)) && !this.running.containsKey(replica.key())) {
 				boolean isNew = !this.results.containsKey(replica.key());
 				CompletableFuture<Optional<String>> check = CompletableFuture.supplyAsync(
 						() -> this.probe.apply(replica), CompletableFuture.delayedExecutor(isNew ? 0 : RETRY.toMillis(),
@@ -73,8 +74,14 @@ final class ReplicaProtocols {
 		return this.results.containsKey(replica.key()) && findMismatch(replica).isEmpty();
 	}
 
+	/** Such a replica gets requests, because it may only be slow. */
+	boolean isSilent(Replica replica) {
+		return Optional.of(ProtocolProbe.SILENCE).equals(this.results.get(replica.key()));
+	}
+
 	Optional<IngressException> findMismatch(Replica replica) {
 		return this.results.getOrDefault(replica.key(), Optional.empty())
+			.filter((spoken) -> !isSilent(replica))
 			.map((spoken) -> new IngressException(
 					"its port " + Objects.requireNonNull(replica.endpoint()).applicationPort()
 							+ (spoken.isEmpty() ? " does not speak " : " speaks " + spoken + ", and not ")

@@ -93,10 +93,12 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 		}
 		return Optional.ofNullable(this.probes.silentSince(replica))
 			.filter(this::isLongAgo)
-			.map((since) -> replica.problem(this.self.value(), since.getEpochSecond(),
-					what + " at port " + endpoint.applicationPort(),
-					"let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
-							+ ". 'dockermod doctor' checks the network"))
+			.map((since) -> replica.problem(this.self.value(), since.getEpochSecond(), what + " at port " + endpoint
+				.applicationPort(), this.probes.answers(replica)
+						? "it accepts connections, but answers no request. Read its log, or name another port in the label "
+								+ Labels.PORT
+						: "let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
+								+ ". 'dockermod doctor' checks the network"))
 			.or(() -> this.probes.findMismatch(replica)
 				.map((mismatch) -> replica.problem(this.self.value(), replica.claimed(),
 						what + ", because " + mismatch.what(), mismatch.fix())));

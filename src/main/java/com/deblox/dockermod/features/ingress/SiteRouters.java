@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,9 @@ final class SiteRouters {
 
 	/** Traefik repeats only a request of which it has sent nothing. */
 	private static final int ATTEMPTS = 4;
+
+	/** More than the priorities that the lengths of paths can take. */
+	private static final int BAND = 10_000;
 
 	private static final String CLOSED = "closed";
 
@@ -57,6 +61,8 @@ final class SiteRouters {
 	void write(List<Site> sites, Map<SiteAddress, List<Replica>> targets, List<String> known) {
 		this.http.middleware("to-https").putObject("redirectScheme").put("scheme", "https").put("permanent", true);
 		this.http.middleware("retry").putObject("retry").put("attempts", ATTEMPTS);
+		// Traefik would write wss for a WebSocket, which applications take for plain HTTP
+		this.http.middleware("secure").withObject("/headers/customRequestHeaders").put("X-Forwarded-Proto", "https");
 		this.http.answer(REFUSE, HttpStatus.FORBIDDEN);
 		this.http.service(CLOSED, List.of());
 		Map<String, Long> paths = sites.stream()
@@ -72,8 +78,7 @@ final class SiteRouters {
 				.map((each) -> each.choose(targets.getOrDefault(each.address(), List.of()), protects)), vacant)
 			.toList()) {
 			SiteAddress address = site.address();
-			this.http.router(site.name() + "-http", TraefikFile.HTTP, ruleOf(address), 1)
-				.sendTo(TraefikHttp.NO_SERVICE, List.of("to-https"));
+			redirect(site);
 			writeService(site);
 			entrances.forEach((entrance) -> route(site, entrance));
 			if (paths.getOrDefault(address.domain(), 0L) > 1 && site.middlewares().stream().anyMatch(protects)) {
@@ -82,17 +87,45 @@ final class SiteRouters {
 		}
 	}
 
+	/** Traefik would not log the requests for a service of its own. */
+	private void redirect(Site.Version site) {
+		SiteAddress address = site.address();
+		this.http.router(site.name() + "-http", TraefikFile.HTTP, ruleOf(address), priorityOf(address) - BAND)
+			.sendTo(CLOSED, List.of("to-https"));
+		if (!this.trusted.headers().isEmpty()) {
+			// a load balancer can also bring its plain requests to port 443
+			this.http
+				.router(site.name() + "-plain", TraefikFile.HTTPS,
+						ruleOf(address) + " && HeaderRegexp(`X-Forwarded-Proto`, `^(http|ws)$`) && "
+								+ isFrom(this.trusted.headers()),
+						priorityOf(address) + BAND)
+				.sendTo(CLOSED, List.of("to-https"));
+		}
+	}
+
+	private static String isFrom(List<String> addresses) {
+		return addresses.stream()
+			.map((address) -> "ClientIP(`" + address + "`)")
+			.collect(Collectors.joining(" || ", "(", ")"));
+	}
+
 	private void writeService(Site.Version site) {
 		ObjectNode balancer = this.http.service(site.name(),
 				site.targets().stream().map(Replica::url).distinct().sorted().toList());
-		if (site.targets().stream().anyMatch(Replica::isSticky)) {
-			// its value is a hash of the replica's address, and so fits each ingress host
-			balancer.withObject("/sticky/cookie")
-				.put("name", "dockermod-" + Sha256.hex(site.name()).substring(0, 8))
-				.put("secure", true)
-				.put("httpOnly", true)
-				.put("sameSite", "none");
-		}
+		site.targets()
+			.stream()
+			.filter(Replica::isSticky)
+			.map(Replica::cookie)
+			.min(Comparator.naturalOrder())
+			.ifPresent((cookie) -> {
+				// its value is a hash of the replica's address, and so fits each ingress
+				// host
+				balancer.withObject("/sticky/cookie")
+					.put("name", cookie)
+					.put("secure", true)
+					.put("httpOnly", true)
+					.put("sameSite", "none");
+			});
 		if (site.targets().stream().anyMatch((replica) -> replica.scheme().equals(ProtocolProbe.HTTPS))) {
 			balancer.put("serversTransport", site.name());
 			this.http.unverifiedTransport(site.name(), site.address().domain());
@@ -103,10 +136,7 @@ final class SiteRouters {
 		if (this.trusted.all().isEmpty()) {
 			return List.of(new Entrance("", TraefikFile.HTTPS, "", this::direct));
 		}
-		String isTrusted = this.trusted.all()
-			.stream()
-			.map((address) -> "ClientIP(`" + address + "`)")
-			.collect(Collectors.joining(" || ", "(", ")"));
+		String isTrusted = isFrom(this.trusted.all());
 		return List.of(new Entrance("", TraefikFile.HTTPS, " && !" + isTrusted, this::direct),
 				new Entrance("-forwarded", TraefikFile.HTTPS, " && " + isTrusted, this::forwarded),
 				// TLS has ended at the load balancer, so a redirect would loop
@@ -123,7 +153,11 @@ final class SiteRouters {
 		}
 		if (this.stored.keySet().containsAll(site.middlewares())) {
 			List<String> chain = new ArrayList<>(entrance.middlewares().apply(site));
-			chain.add("retry");
+			chain.add("secure");
+			// over HTTP/2, this middleware turns a fast answer into an empty one with 200
+			if (site.targets().stream().allMatch((replica) -> replica.scheme().equals(ProtocolProbe.HTTP))) {
+				chain.add("retry");
+			}
 			router(entrance, name, ruleOf(address), priorityOf(address)).sendTo(name, chain);
 		}
 	}
@@ -202,7 +236,7 @@ final class SiteRouters {
 
 	/** Leaves room for two more routers of the site above those of a shorter path. */
 	private static int priorityOf(SiteAddress address) {
-		return 3 * (address.path().length() + 1);
+		return BAND + 3 * (address.path().length() + 1);
 	}
 
 	/** A prefix alone would also give {@code /apiary} to {@code /api}. */

@@ -72,7 +72,7 @@ record TrustedProxies(List<String> headers, List<String> proxyProtocol) {
 			.filter(this.proxyProtocol::contains)
 			.findFirst()
 			.map((address) -> address
-					+ " is named for headers and for the PROXY protocol: choose the one that it sends");
+					+ " is named for headers and for the PROXY protocol: choose one. If it ends TLS, turn its PROXY protocol off, and trust its headers");
 	}
 
 	/** Returns the arguments of Traefik, which reads them only at its start. */

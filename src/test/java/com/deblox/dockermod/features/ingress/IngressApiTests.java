@@ -75,7 +75,7 @@ class IngressApiTests extends ServedApi {
 	@Test
 	void trustWhenVisitorsCouldClaimAnAddressIsRefused() {
 		assertThat(trust("{'headers': ['0.0.0.0/0']}")).contains("could claim any address");
-		assertThat(trust("{'headers': ['::1'], 'proxyProtocol': ['::1']}")).contains("choose the one");
+		assertThat(trust("{'headers': ['::1'], 'proxyProtocol': ['::1']}")).contains("choose one");
 		assertThat(trust("{'headers': ['10.0.0.1`)']}")).contains("is no address");
 		assertThat(trust("{'headers': ['10.0.0.2', '10.0.0.1']}")).containsSubsequence("10.0.0.1", "10.0.0.2");
 		assertThat(trust("{}")).contains("trustedProxies").doesNotContain("10.0.0");

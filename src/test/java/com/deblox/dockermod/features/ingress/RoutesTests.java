@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestClock;
+import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,10 +28,11 @@ class RoutesTests {
 
 	private final TestClock clock = new TestClock();
 
-	private final Routes routes = new Routes(new NodeName("a"),
-			new ReplicaProbes((target) -> this.probed.add(target) && !this.silent.contains(target),
-					new ReplicaProtocols((replica) -> Optional.of("https").filter(replica.id()::equals)), this.clock),
-			this.leaving::contains, (node) -> !node.equals("lost"), new HashMap<>(), this.clock);
+	private final Routes routes = new Routes(new NodeName("a"), new ReplicaProbes(
+			(target) -> this.probed.add(target) && !this.silent.contains(target),
+			new ReplicaProtocols(
+					(replica) -> Stream.of("https", ProtocolProbe.SILENCE).filter(replica.id()::equals).findFirst()),
+			this.clock), this.leaving::contains, (node) -> !node.equals("lost"), new HashMap<>(), this.clock);
 
 	@Test
 	void onlyReadyReplicasInTheNetworksOfThisHostAreTargets() {
@@ -50,6 +51,19 @@ class RoutesTests {
 			assertThat(this.routes.probes().mismatches().get("https")).contains("speaks https, and not http");
 		});
 		assertThat(this.routes.probes().workingIds()).containsExactly("old");
+	}
+
+	@Test
+	void replicaThatAnswersNoRequestStaysATargetAndBecomesAProblem() {
+		Replica replica = replica(ProtocolProbe.SILENCE, "a", "", true);
+		await().untilAsserted(() -> {
+			choose(replica);
+			assertThat(this.routes.probes().works(replica)).isTrue();
+		});
+		assertThat(this.routes.problemOf(replica)).isEmpty();
+		this.clock.goOn(Duration.ofMinutes(1));
+		choose(replica);
+		assertThat(this.routes.problemOf(replica).orElseThrow().fix()).contains("answers no request");
 	}
 
 	@Test

@@ -135,8 +135,9 @@ class TraefikFileTests {
 	}
 
 	private void checkAccessLog() throws IOException {
-		from(BALANCER, this.port, "shop.test", "/admin/last?key=hidden",
-				Visitor.login("ada", "secret") + "X-Forwarded-For: 192.0.2.9, 192.0.2.1, " + BALANCER + "\r\n");
+		from(BALANCER, this.plainPort, "shop.test", "/admin/plain", "");
+		from(BALANCER, this.port, "shop.test", "/admin/last?key=hidden", Visitor.login("ada", "secret")
+				+ "X-Forwarded-Proto: https\r\nX-Forwarded-For: 192.0.2.9, 192.0.2.1, " + BALANCER + "\r\n");
 		Path file = this.folder.resolve("new");
 		await().until(() -> Files.readString(file).contains("/admin/last"));
 		String site = Site.allOf(Stream.of(replica("shop.test/admin"))).getFirst().name();
@@ -145,7 +146,7 @@ class TraefikFileTests {
 		Files.readAllLines(file).forEach((line) -> log.add(line, TRUSTED::visitorIn));
 		assertThat(log.read(new AccessLog.Query(List.of(site), 100, false)).requests().toString())
 			.contains("visitor=192.0.2.1, method=GET, path=/admin/last, status=200", "replica=web", "status=401",
-					"status=403")
+					"status=403", "path=/admin/plain, status=301")
 			.doesNotContain("hidden");
 		assertThat(Files.readString(file)).doesNotContain("\"ada\"", "Basic");
 	}
@@ -186,6 +187,9 @@ class TraefikFileTests {
 						() -> assertThat(get("https.test", "/", "")).as(log()).endsWith("https HTTP/1.1 https.test"));
 			assertThat(get("h2c.test", "/", "")).contains("http HTTP/2.0", "Set-Cookie: dockermod-",
 					"HttpOnly; Secure");
+			for (int i = 0; i < 300; i++) {
+				assertThat(get("h2c.test", "/", "")).as("a fast answer").contains("http HTTP/2.0");
+			}
 			replicas.forEach((replica) -> assertThat(
 					new ProtocolProbe(replica.target(), "a.test").findOtherThan(replica.scheme()))
 				.isEmpty());
@@ -234,6 +238,9 @@ class TraefikFileTests {
 				.startsWith("HTTP/1.0 401");
 			assertThat(from(BALANCER, port, "www.test", "/a", secure + "192.0.2.1\r\n"))
 				.contains("Location: https://new.test/a");
+			assertThat(from(BALANCER, port, "shop.test", "/admin", "X-Forwarded-Proto: http\r\n"))
+				.contains("Location: https://shop.test/admin");
+			assertThat(from(BALANCER, port, "shop.test", "/", "X-Forwarded-Proto: wss\r\n")).contains("[https]");
 			assertThat(from(BALANCER, port, "10.0.0.1", TraefikFile.HEALTH, "")).startsWith("HTTP/1.0 200");
 			assertThat(from(BALANCER, port, "office.test", ChallengeResponder.PREFIX + "a".repeat(22), ""))
 				.startsWith("HTTP/1.0 200");

@@ -36,6 +36,9 @@ public record ProtocolProbe(String target, String domain) {
 
 	public static final List<String> SCHEMES = List.of(HTTP, HTTPS, H2C);
 
+	/** The result for a port that has not answered in time, and may only be slow. */
+	public static final String SILENCE = "silence";
+
 	private static final int TIMEOUT_MILLIS = 4000;
 
 	/** The length of a frame's head in HTTP/2. */
@@ -45,12 +48,15 @@ public record ProtocolProbe(String target, String domain) {
 
 	/**
 	 * Returns what the port speaks in place of a scheme: another scheme, or an empty
-	 * string for none of them. A port that is only slow passes.
+	 * string for none of them. It can also be {@link #SILENCE}.
 	 */
 	public Optional<String> findOtherThan(String scheme) {
 		String first = ask(scheme);
+		if (first == null && scheme.equals(HTTP)) {
+			return Optional.of(SILENCE);
+		}
 		// servers also answer plain HTTP at their TLS port, with the status 400
-		if ((first == null) ? scheme.equals(HTTP) : schemeOf(first).equals(scheme) && !first.endsWith(" 400")) {
+		if (first != null && schemeOf(first).equals(scheme) && !first.endsWith(" 400")) {
 			return Optional.empty();
 		}
 		List<String> spoken = SCHEMES.stream()
@@ -58,7 +64,8 @@ public record ProtocolProbe(String target, String domain) {
 					(each) -> schemeOf(each.equals(scheme) ? first : ask(each))))
 			.toList();
 		String found = Stream.of(HTTPS, scheme, HTTP, H2C).filter(spoken::contains).findFirst().orElse("");
-		return (found.equals(scheme) || (found.isEmpty() && first == null)) ? Optional.empty() : Optional.of(found);
+		return found.equals(scheme) ? Optional.empty()
+				: Optional.of((found.isEmpty() && first == null) ? SILENCE : found);
 	}
 
 	private static String schemeOf(@Nullable String answer) {
