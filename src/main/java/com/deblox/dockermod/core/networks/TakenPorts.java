@@ -94,7 +94,8 @@ public record TakenPorts(Set<Integer> ofNode) implements EngineFilter, NodePorts
 			for (ContainerSummary container : ContainerSummary.allOf(client.get(DockerPath.of("containers", "json")))) {
 				if (container.name().equals(Provenance.INGRESS) && Provenance.INGRESS_PORTS.contains(port)) {
 					return "This is an ingress host, whose proxy has port " + port + ": give the container the label "
-							+ Labels.DOMAIN + ", or publish another port";
+							+ Labels.DOMAIN
+							+ ", publish another port, or free this one with 'dockermod ingress remove'";
 				}
 				if (container.ports().stream().anyMatch((published) -> published.publicPort() == port)) {
 					return "The container " + nameFor(request, container, next) + " has port " + port

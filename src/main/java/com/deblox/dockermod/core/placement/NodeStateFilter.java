@@ -40,7 +40,8 @@ record NodeStateFilter(String name, Function<Node, @Nullable String> check) impl
 	 * Excludes the older nodes that would serve a path without its password, as after a
 	 * failover.
 	 */
-	static NodeStateFilter reading(Collection<String> labels) {
+	static NodeStateFilter reading(CreateOrder order) {
+		Collection<String> labels = order.spec().path("Labels").propertyNames();
 		return new NodeStateFilter("version",
 				(node) -> node.lacks(Capability.SITE_OPTIONS) ? SiteLabels.findOption(labels)
 					.map((label) -> "its older version of DockerMod ignores the label " + label)

@@ -279,9 +279,8 @@ public final class Placement implements MeterBinder {
 		// the state comes last: a container must not leave its files because their node
 		// is full
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
-				NodeStateFilter.reading(order.spec().path("Labels").propertyNames()), new PlatformFilter(order),
-				overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
-				new ReservationFilter(order, daemons, this.reservations));
+				NodeStateFilter.reading(order), new PlatformFilter(order), overlays, new GuardFilter(order, daemons),
+				new PortFilter(order, daemons), new ReservationFilter(order, daemons, this.reservations));
 		remaining.apply(NodeStateFilter.withRoom(remaining.nodes()));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();

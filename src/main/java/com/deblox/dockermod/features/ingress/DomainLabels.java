@@ -193,7 +193,8 @@ record DomainLabels(String owner, List<Route> routes, @Nullable IngressException
 			String chosen = this.value.isEmpty() ? values.getFirst() : this.value.toLowerCase(Locale.ROOT);
 			if (!values.contains(chosen)) {
 				throw new IngressException("its label " + this.name + " is wrong",
-						"write " + String.join(" or ", values));
+						"write " + String.join(" or ", values)
+								+ (chosen.equals("grpc") ? ", which is for gRPC without TLS" : ""));
 			}
 			return chosen;
 		}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,6 +38,9 @@ record IgnoredLabels(JsonNode labels, String whose) {
 				Stream.of(Labels.class.getFields())
 					.map((field) -> String.valueOf(ReflectionUtils.getField(field, null))))
 		.collect(Collectors.toSet());
+
+	private static final Map<String, String> SYNONYMS = Map.of("dockermod.host", Labels.DOMAIN, "dockermod.protocol",
+			Labels.SCHEME);
 
 	private static final int MOST_TYPOS = 2;
 
@@ -114,6 +118,13 @@ record IgnoredLabels(JsonNode labels, String whose) {
 
 	private static Optional<String> findNearest(String label, boolean onlyTypos) {
 		String[] parts = label.split("\\.", 3);
+		// Traefik's labels have the name in the middle
+		if (parts.length == 3 && SiteLabels.ALL.contains(parts[0] + "." + parts[2])) {
+			return Optional.of(parts[0] + "." + parts[2] + "." + parts[1]);
+		}
+		if (SYNONYMS.containsKey(label)) {
+			return Optional.of(SYNONYMS.get(label));
+		}
 		Stream<String> named = (parts.length < 3) ? Stream.empty()
 				: SiteLabels.ALL.stream().map((plain) -> plain + "." + parts[2]);
 		return Stream.concat(OF_USERS.stream(), named)

@@ -88,12 +88,18 @@ class RequestsController {
 			.map((json) -> JsonMapper.shared().treeToValue(json, AccessLog.Excerpt.class));
 	}
 
-	private static List<String> failuresIn(List<NodeResponse> responses) {
-		return responses.stream()
+	private List<String> failuresIn(List<NodeResponse> responses) {
+		Stream<String> unread = responses.stream()
+			.filter((response) -> !response.isError())
+			.flatMap((response) -> Stream.ofNullable(response.node()))
+			.filter((host) -> this.sites.stateOf(host) != Sites.HostState.SERVING)
+			.map((host) -> "The latest requests of " + host
+					+ " are missing, because its node cannot read the proxy's log: 'dockermod ingress' tells an administrator why");
+		Stream<String> failed = responses.stream()
 			.filter(NodeResponse::isError)
 			.map((response) -> (response instanceof NodeResponse.Answered answered)
-					? NodeCalls.older(answered.node(), "logs no requests").getMessage() : response.errorMessage())
-			.toList();
+					? NodeCalls.older(answered.node(), "logs no requests").getMessage() : response.errorMessage());
+		return Stream.concat(failed, unread).toList();
 	}
 
 	/** The latest requests, and why those of some hosts are missing. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.Provenance;
@@ -39,7 +40,7 @@ public final class SiteCheck implements Check {
 	@Override
 	public List<Finding> run() {
 		List<View> views = ask();
-		List<Finding> findings = new ArrayList<>(firewallsIn(views));
+		List<Finding> findings = new ArrayList<>(firewallsIn(views, (host) -> host + ": "));
 		this.sites.problems()
 			.forEach((problem) -> findings
 				.add(Finding.warning(NAME, problem.node(), problem.name() + ": " + problem.what(),
@@ -54,7 +55,7 @@ public final class SiteCheck implements Check {
 	}
 
 	List<Finding> findFirewalls() {
-		return firewallsIn(ask());
+		return firewallsIn(ask(), (host) -> "");
 	}
 
 	private List<View> ask() {
@@ -74,14 +75,15 @@ public final class SiteCheck implements Check {
 	}
 
 	/** Behind a load balancer, a firewall may rightly admit nobody else. */
-	private List<Finding> firewallsIn(List<View> views) {
+	private List<Finding> firewallsIn(List<View> views, UnaryOperator<String> prefix) {
 		return !this.store.trusted().all().isEmpty() ? List.of()
 				: this.sites.serving()
 					.map(IngressEntry.Report::node)
 					.flatMap((host) -> Provenance.INGRESS_PORTS.stream()
 						.flatMap((port) -> findClosed(host, port, views).stream())
 						.limit(1)
-						.map((what) -> Finding.warning(NAME, host, what, "Visitors may not reach its sites.",
+						.map((what) -> Finding.warning(NAME, host, prefix.apply(host) + what,
+								"Visitors may not reach its sites.",
 								"open TCP ports 80 and 443 in its firewall, as with 'ufw allow 80,443/tcp'")))
 					.toList();
 	}

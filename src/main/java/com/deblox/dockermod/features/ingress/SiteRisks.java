@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.ingress;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -28,6 +29,8 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 			checkPorts(plan, name, service, hasSites);
 			if (hasDomain(service)) {
 				checkRestart(plan, name, service);
+				LabelWarnings.findWeakerRoutes(service.path("labels"), this.store::middleware)
+					.forEach(plan.findings()::warn);
 				DomainLabels.routesIn(service.path("labels")).forEach((route) -> checkHandover(plan, name, route));
 			}
 		});
@@ -43,9 +46,20 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 				.filter((row) -> row.ports()
 					.stream()
 					.anyMatch((port) -> Provenance.INGRESS_PORTS.contains(port.publicPort())))
-				.forEach((row) -> plan.findings()
-					.warn("The sites have downtime from the stop of " + row.label(Labels.SERVICE)
-							+ " to the end of the deploy, because the ingress host takes its ports only when no rollback needs them."));
+				.forEach((row) -> announceNewProxy(plan, row.label(Labels.SERVICE)));
+		}
+	}
+
+	private static void announceNewProxy(FeatureCheck.Planned plan, String former) {
+		if (plan.changesNetwork()) {
+			plan.findings()
+				.object("If this deploy fails, " + former
+						+ " cannot return, because a network changes: leave that network as it is, and put the sites into a new one.");
+		}
+		else {
+			plan.findings()
+				.warn("The sites have downtime from the stop of " + former
+						+ " to the end of the deploy, because the ingress host takes its ports only when no rollback needs them.");
 		}
 	}
 
@@ -67,12 +81,21 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 					? this.hosts.cluster().nodes().stream().filter((node) -> !node.isLost()).map(Node::name).toList()
 					: List.of(new NodeName(plan.project().node()));
 			boolean isTaken = places.stream().allMatch((host) -> this.sites.stateOf(host) == Sites.HostState.SERVING);
+			// a rollback would also fail, but a stopped service may stay as it is
+			boolean starts = service.at("/deploy/replicas").asInt(service.path("scale").asInt(1)) > 0
+					&& plan.containers()
+						.getOrDefault(name, List.of())
+						.stream()
+						.allMatch((row) -> row.status().equals("running"));
+			String hosts = places.stream().map(NodeName::value).collect(Collectors.joining(" "));
 			if (this.store.hosts().containsAll(places) && (hasSites || isTaken)) {
 				plan.findings()
-					.objectOrWarn(plan.isNewVersion().test(name) && (isTaken || hasDomain(service)),
+					.objectOrWarn(plan.isNewVersion().test(name) ? isTaken || hasDomain(service) : isTaken && starts,
 							"The service " + name + " publishes the port " + port
 									+ ", which the proxy of its ingress host needs: remove that from its ports"
-									+ (hasDomain(service) ? "." : ", and use the label " + Labels.DOMAIN + "."));
+									+ (hasDomain(service) ? "." : ", and use the label " + Labels.DOMAIN
+											+ ". To return to a proxy of your own, first run 'dockermod ingress remove "
+											+ hosts + "'."));
 			}
 		});
 	}

@@ -92,4 +92,20 @@ class ApplicationsLabTests extends AbstractIngressLabTests {
 		visitor.await(node1, this.shop, "/api/", "HTTP/1.0 503");
 	}
 
+	@Test
+	void logsWhenTheDaemonOfAnIngressHostIsDownSayThatRequestsAreMissing() {
+		run("ingress", "add", "node1");
+		serve("web", "node1", this.shop, "--expose 80");
+		visitor().await(node1, this.shop, "/", "page of web");
+		try {
+			breaks("kill-engine", "node1");
+			await(60).untilAsserted(() -> assertThat(Dockermod.run(node2, "domains", "logs", this.shop).toString())
+				.contains("status=4", "node1 are missing"));
+		}
+		finally {
+			lab.run("start-engine", "node1");
+			awaitWhole();
+		}
+	}
+
 }

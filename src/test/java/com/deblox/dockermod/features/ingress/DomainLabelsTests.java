@@ -97,6 +97,8 @@ class DomainLabelsTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			prot=80             | did you mean dockermod.port?
 			middleware.admin=a  | did you mean dockermod.middlewares.admin?
+			admin.middlewares=a | did you mean dockermod.middlewares.admin?
+			protocol=https      | did you mean dockermod.scheme?
 			port.console=81     | add the label dockermod.domain.console
 			scheme=grpc         | write http or https or h2c
 			domain.a=shop.test  | two of its labels name shop.test

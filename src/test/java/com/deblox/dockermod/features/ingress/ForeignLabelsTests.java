@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.labels.Labels;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -28,7 +29,7 @@ class ForeignLabelsTests {
 			"traefik.http.routers.a.middlewares=b@file traefik.http.middlewares.b.compress=true",
 			"traefik.http.routers.a.middlewares=b dockermod.middlewares=small",
 			"traefik.http.routers.a.middlewares=b dockermod.domain.x=a.test/x dockermod.middlewares.x=office",
-			"traefik.http.routers.a.middlewares=b dockermod.middlewares=office dockermod.domain.x=x.test dockermod.middlewares.x=small",
+
 			"traefik.http.routers.a.middlewares=b dockermod.middlewares=" })
 	void createWhenOnlyAnotherProxyWouldProtectTheSiteWarns(String labels) {
 		assertThat(warnings(labels)).singleElement()
@@ -46,6 +47,17 @@ class ForeignLabelsTests {
 			"traefik.http.routers.a.middlewares=b dockermod.domain=" })
 	void createWhenNoProtectionIsLostDoesNotWarn(String labels) {
 		assertThat(warnings(labels)).isEmpty();
+	}
+
+	@Test
+	void createWhenANamedRouteReplacesTheAllowListWarns() {
+		String labels = "dockermod.middlewares=office dockermod.domain.x=x.test dockermod.middlewares.x=small";
+		assertThat(warnings(labels)).singleElement()
+			.asString()
+			.contains("x.test is not behind office", "write office,small");
+		assertThat(warnings(labels + " traefik.http.routers.a.middlewares=b"))
+			.anyMatch((text) -> text.contains("open to everybody"));
+		assertThat(warnings(labels + ",office")).isEmpty();
 	}
 
 	private static List<String> warnings(String text) {

@@ -48,6 +48,10 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 		assertThat(Dockermod.run(node1, "ingress", "add", "node1").err()).contains("port 80 is taken");
 		assertThat(deployAll(service("proxy", "", ports + ", " + site(""))).toString())
 			.contains("remove that from its ports", "Nothing has changed");
+		assertThat(deploy("",
+				(file) -> "{name: site, networks: {default: {labels: {dockermod.placement: spread}}}, services: {"
+						+ service("web", "", site("")) + "}}")
+			.toString()).contains("proxy cannot return", "Nothing has changed");
 		assertThat(deployAll(service("web", "sleep 12; exit 1;", site(""))).toString())
 			.contains("The sites have downtime", "The deploy is rolled back");
 		await(30).ignoreExceptions().untilAsserted(() -> {
@@ -56,6 +60,8 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 			}
 		});
 		succeed(service("web", "", site("")));
+		assertThat(Dockermod.run(node1, "rollback", "site").toString()).contains("dockermod ingress remove node1",
+				"Nothing has changed");
 		visitor().await(node1, this.shop, "/", "page of web");
 	}
 

@@ -35,9 +35,12 @@ public interface FeatureCheck {
 	 * @param isNewVersion tells for a service whether it neither stays as it is, nor is
 	 * rolled back
 	 * @param images finds the image that a name means now
+	 * @param changesNetwork whether a network changes, which leaves the deploy no
+	 * rollback
 	 */
 	record Planned(ProjectId project, Caller caller, ComposeModel model, Map<String, List<ContainerSummary>> containers,
-			Predicate<String> isNewVersion, Function<String, ImageDetails> images, Findings findings) {
+			Predicate<String> isNewVersion, Function<String, ImageDetails> images, boolean changesNetwork,
+			Findings findings) {
 	}
 
 }

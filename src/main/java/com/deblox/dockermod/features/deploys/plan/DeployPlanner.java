@@ -96,7 +96,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 				proxies::kindOf);
 		return this.admission.admit(goal, steps.values().stream().map((step) -> {
 			if (goal.changesNetwork()) {
-				return step.is(Action.CREATE, Action.REMOVE) ? step
+				return step.is(Action.CREATE) ? step : step.is(Action.REMOVE) ? step.with(Action.REMOVE, null, AT_ONCE)
 						: step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, AT_ONCE);
 			}
 			if (existing.getOrDefault(step.service(), List.of())
