@@ -16,9 +16,10 @@ import com.deblox.dockermod.base.linux.UnixPaths;
  * @param replaced the host's texts that the journal has kept
  * @param use the mounts of the old containers that the deploy has reached
  * @param readOnly the sources of those mounts that are read-only
+ * @param script gets the paths if the failed deploy had its files from the folder
  */
 public record FailedChange(Origin origin, ProjectTree failed, ProjectTree former, Map<String, String> replaced,
-		FolderUse use, List<String> readOnly) {
+		FolderUse use, List<String> readOnly, EditScript script) {
 
 	/** Returns the texts to bring back. */
 	Map<String, String> formerTexts() {

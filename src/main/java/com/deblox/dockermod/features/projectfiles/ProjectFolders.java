@@ -70,9 +70,20 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 		List<String> names = plan.rollBack(plan.paths()).stream().map(ProjectTree::nameOf).toList();
 		texts.keySet().retainAll(names);
 		added.retainAll(names);
+		List<String> lines = new ArrayList<>();
+		if (!change.origin().isRemote()) {
+			lines.addAll(change.script()
+				.add(names.stream()
+					.map((name) -> EditScript.restoreText(ProjectTree.pathOf(name),
+							change.failed().options().modeOf(name, host.getOrDefault(name, ""))))
+					.toList(), copies, this.folders, context));
+		}
 		try (HostFolders.Folder folder = names.isEmpty() ? null : this.folders.open(path, context)) {
-			return (folder == null) ? List.of() : new FolderWriter(folder, path, copies + FAILED).change(host, texts,
-					added, (name) -> FolderWriter.PRIVATE, "Rolled back");
+			if (folder != null) {
+				lines.addAll(new FolderWriter(folder, path, copies + FAILED).change(host, texts, added,
+						(name) -> FolderWriter.PRIVATE, "Rolled back"));
+			}
+			return lines;
 		}
 	}
 
@@ -83,7 +94,7 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 		String folder = change.use().folder();
 		String kept = copies + SWAPPED;
 		if (change.origin() == Origin.OWN_FOLDER) {
-			return restoreSnapshots(project, change, kept + FAILED);
+			return restoreSnapshots(project, change, copies, context);
 		}
 		if (!this.files.findMissing(folder, List.of(FolderWriter.KEPT + "/" + kept + "/.dockermod-changed"), context)
 			.isEmpty()) {
@@ -100,8 +111,17 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 		});
 	}
 
+	/** Names the edits that a script can still bring back, and the command for that. */
+	public List<String> describeEdits(ProjectId project, long deploy, EditScript script, RequestContext context) {
+		List<String> paths = script.read(this.folders, context);
+		return paths.isEmpty() ? List.of() : List.of(
+				"The rollback of deploy " + deploy + " has set aside the edits of " + name(paths) + ".",
+				"To bring them back for the next deploy, run this on " + project.node() + ": " + script.command());
+	}
+
 	/** A user's edits in the folder have left no copies, so the last deploy stands in. */
-	private List<String> restoreSnapshots(ProjectId project, FailedChange change, String copies) {
+	private List<String> restoreSnapshots(ProjectId project, FailedChange change, String copies,
+			RequestContext context) {
 		List<String> roots = change.changedRoots();
 		if (roots.isEmpty()) {
 			return List.of();
@@ -115,8 +135,12 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 			List<String> left = new ArrayList<>(plan.paths());
 			List<String> paths = plan.rollBack(left);
 			left.removeAll(Set.copyOf(paths));
-			List<String> lines = new ArrayList<>(report(plan, paths, "Rolled back",
-					() -> tree.swap(paths, plan.files(paths, change.former().cameFromOwnFolder()), copies)));
+			List<String> lines = new ArrayList<>(change.script()
+				.add(paths.stream()
+					.map((path) -> plan.host().containsKey(path) ? EditScript.restore(path) : EditScript.remove(path))
+					.toList(), copies, this.folders, context));
+			lines.addAll(report(plan, paths, "Rolled back", () -> tree.swap(paths,
+					plan.files(paths, change.former().cameFromOwnFolder()), copies + SWAPPED + FAILED)));
 			if (!left.isEmpty()) {
 				lines.add("The rollback leaves " + name(left)
 						+ " alone, as a link or as changed by somebody. The old containers see that at their next start.");

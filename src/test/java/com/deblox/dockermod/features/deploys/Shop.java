@@ -120,7 +120,7 @@ final class Shop {
 		ComposeRuns runs = new ComposeRuns();
 		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
 		this.checks = new DeployChecks(new CallReader(this.requests, this.history, containers), checker, files,
-				containers, images, this.history, List.of());
+				containers, images, this.history, deployed, List.of());
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 		Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,

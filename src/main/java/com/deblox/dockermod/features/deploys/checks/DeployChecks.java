@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
+import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a deploy: for its preview, before it changes anything, and after its end. */
 public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
-		DeployImages images, DeployHistory history, List<FeatureCheck> ofFeatures) {
+		DeployImages images, DeployHistory history, DeployedFiles deployed, List<FeatureCheck> ofFeatures) {
 
 	public Preview preview(DeployCall call) throws IOException, InterruptedException {
 		DeployRequest request = this.reader.read(call);
@@ -47,6 +48,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		if (!request.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
 		}
+		this.deployed.describeSetAside(call.project(), context).forEach(plan.findings()::warn);
 		boolean isSameFolder = request.origin() == Origin.OWN_FOLDER;
 		boolean readsHostFiles = true;
 		return new Preview(call.project().node(), plan.layout().folder(), request.savesInFolder(), isSameFolder,

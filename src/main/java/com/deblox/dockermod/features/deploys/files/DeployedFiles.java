@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -28,6 +30,7 @@ import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.EditScript;
 import com.deblox.dockermod.features.projectfiles.FailedChange;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.FolderChange;
@@ -37,6 +40,7 @@ import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectFolders;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -175,15 +179,40 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 			.map(Deploy::files)
 			.orElse(Map.of());
 		ProjectTree failed = ProjectTree.of(deploy.files());
-		Origin origin = (deploy.rollbackTo() != null) ? Origin.HISTORY
-				: failed.options().cameFromOwnFolder() ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
+		Origin origin = (deploy.rollbackTo() != null) ? Origin.HISTORY : failed.options().cameFromOwnFolder()
+				? Origin.OWN_FOLDER : former.applied() ? Origin.OPENED : Origin.OTHER_FOLDER;
 		List<String> texts = old.stream()
 			.flatMap((one) -> deploy.versions().getOrDefault(one.label(Labels.SERVICE), Map.of()).keySet().stream())
 			.toList();
 		FolderUse use = new FolderUse(deploy.layout().folder(), sources(old, (mount) -> true),
 				sources(all, MountPoint::isWritable), texts);
 		return new FailedChange(origin, failed, ProjectTree.of(last), former.onHost(), use,
-				sources(old, (mount) -> !mount.isWritable()));
+				sources(old, (mount) -> !mount.isWritable()), scriptOf(deploy));
+	}
+
+	/** Uses only what the history keeps of a failed deploy. */
+	private static EditScript scriptOf(Deploy deploy) {
+		return new EditScript(deploy.layout().folder(),
+				TIME.format(Instant.ofEpochMilli(deploy.began())) + "-" + deploy.number());
+	}
+
+	/**
+	 * Returns lines about the edits that rollbacks have set aside since the last
+	 * successful deploy, the oldest first.
+	 */
+	public List<String> describeSetAside(ProjectId project, RequestContext context) {
+		try {
+			return this.history.openRollbacks(project)
+				.stream()
+				.filter((deploy) -> deploy.layout().hasFilesOnHost() && this.files.isHome(project))
+				.flatMap((deploy) -> this.folders.describeEdits(project, deploy.number(), scriptOf(deploy), context)
+					.stream())
+				.toList();
+		}
+		catch (DaemonError | EngineException ex) {
+			return List.of("A rollback may have set edits aside in .dockermod-kept, which the node cannot read: "
+					+ ex.getMessage());
+		}
 	}
 
 	private static List<String> sources(List<ContainerDetails> containers, Predicate<MountPoint> filter) {

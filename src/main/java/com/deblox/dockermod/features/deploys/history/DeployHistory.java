@@ -103,6 +103,18 @@ public final class DeployHistory {
 			.forEach((one) -> put(one.forgotten()));
 	}
 
+	/**
+	 * Returns the deploys that were or are rolled back, and that no success has followed,
+	 * the oldest first.
+	 */
+	public List<Deploy> openRollbacks(ProjectId project) {
+		return withFailed()
+			.filter((deploy) -> deploy.project().equals(project) && deploy.state() != Deploy.State.DONE
+					&& Stream.ofNullable(deploy.failure()).allMatch(DeployReport.Failure::open))
+			.sorted(Comparator.comparingLong(Deploy::number))
+			.toList();
+	}
+
 	/** Ends the problem of a project's failed deploys. They stay in the history. */
 	public void closeFailures(ProjectId project) {
 		for (Deploy deploy : ended(project)) {

@@ -41,6 +41,12 @@ public final class DeployFailure extends EngineException {
 		return partial(reason + "\nApart from that, the new version of " + project.name() + " runs.", waiting);
 	}
 
+	/** Adds lines to the end of the message. */
+	public DeployFailure followedBy(List<String> lines) {
+		return lines.isEmpty() ? this
+				: new DeployFailure(getMessage() + "\n" + String.join("\n", lines), this.isPartial, this.waiting);
+	}
+
 	public boolean isPartial() {
 		return this.isPartial;
 	}

@@ -70,7 +70,8 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 		// the nodes can have a later record that the disk has refused
 		this.history.put(journal.deploy());
 		return new FailedRun(run, journal.deploy(), journal.before(), this.containers.client(run.context()))
-			.rollBack(this.settlement, cause);
+			.rollBack(this.settlement, cause)
+			.followedBy(this.files.describeSetAside(run.project(), run.context()));
 	}
 
 	/** Ends a rollout whose success is recorded. */
@@ -91,6 +92,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 		this.settlement.settleEarlier(run.project(), run.context(), run.progress());
 		List<String> faults = new ArrayList<>(outcome.faults());
 		faults.addAll(repeatFailedReload(run, done));
+		this.files.describeSetAside(run.project(), run.context()).forEach(run.progress()::print);
 		tidyHistory(run.model(), done, faults);
 		this.files.confirm(run.plan(), run.context());
 		if (done.rollbackTo() != null) {

@@ -3,11 +3,13 @@ package com.deblox.dockermod.features.deploys.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +102,16 @@ class DeployFolderLabTests extends LabTests {
 		assertThat(shop.kept("certs/b.key")).containsExactlyInAnyOrder("key1", "key2");
 		DeployLab.docker("restart", "shop-web-1");
 		assertThat(exec("echo $(cat /conf/site) $(ls -A /certs)")).isEqualTo("good a.key");
+
+		shop.write("site.conf", "typo3");
+		shop.write("certs/c.key", "key3");
+		Files.setPosixFilePermissions(shop.folder().resolve("certs/c.key"),
+				PosixFilePermissions.fromString("rw-r-----"));
+		String advice = shop.tryDeploy().err().lines().toList().getLast();
+		assertThat(shop.deploy()).contains("set aside the edits of certs/c.key, site.conf", advice);
+		Lab.execute(List.of("sh", "-c", advice.substring(advice.indexOf(": ") + 2)));
+		assertThat(shop.folder().resolve("site.conf")).hasContent("typo3");
+		assertThat(exec("echo $(cat /certs/c.key) $(stat -c %a /certs/c.key)")).isEqualTo("key3 640");
 	}
 
 	@Test
