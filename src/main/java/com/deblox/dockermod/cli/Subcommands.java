@@ -33,6 +33,7 @@ import com.deblox.dockermod.cli.nodes.RebalanceCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
 import com.deblox.dockermod.cli.projects.ProjectsCommand;
 import com.deblox.dockermod.cli.projects.RollbackCommand;
+import com.deblox.dockermod.cli.projects.RunCommand;
 import com.deblox.dockermod.cli.projects.SecretCommand;
 import picocli.CommandLine;
 
@@ -43,11 +44,14 @@ import picocli.CommandLine;
  */
 final class Subcommands {
 
-	private static final List<Group> GROUPS = List.of(new Group("Containers and projects",
-			List.of(new Entry("ps", "List the containers of all nodes", PsCommand::new),
+	private static final List<Group> GROUPS = List.of(
+			new Group("Containers and projects", List.of(
+					new Entry("ps", "List the containers of all nodes", PsCommand::new),
 					new Entry("problems", "List the containers and nodes that have a problem", ProblemsCommand::new),
 					new Entry("deploy", "Deploy the compose project of this folder", DeployCommand::new),
 					new Entry("rollback", "Return a project to an earlier deploy", RollbackCommand::new),
+					new Entry("run", "Run a command in a one-off container of a service",
+							() -> new CommandLine(new RunCommand()).setStopAtPositional(true)),
 					new Entry("secret", "Keep the passwords of projects in the cluster", SecretCommand::new),
 					new Entry("projects", "List and remove compose projects", ProjectsCommand::new),
 					new Entry("domains", "List the domains, with their replicas and certificates", DomainsCommand::new),
@@ -105,8 +109,9 @@ final class Subcommands {
 
 	/** Adds the command with this name. For any other word, it adds all commands. */
 	static void addTo(CommandLine root, String word) {
-		// in a grant, @team is a group, and no file with arguments
-		root.setExpandAtFiles(!word.equals("domains"));
+		// in a grant, @team is a group, and no file with arguments. A command in a
+		// container can have such words, too
+		root.setExpandAtFiles(!List.of("domains", "run").contains(word));
 		List<Entry> all = GROUPS.stream().flatMap((group) -> group.entries().stream()).toList();
 		List<Entry> named = all.stream().filter((entry) -> entry.name().equals(word)).toList();
 		for (Entry entry : named.isEmpty() ? all : named) {

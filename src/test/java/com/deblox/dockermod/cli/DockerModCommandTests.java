@@ -103,7 +103,7 @@ class DockerModCommandTests {
 			cluster jion     | There is no command 'cluster jion': did you mean 'cluster join'?
 			help docter      | There is no command 'docter': did you mean 'doctor'?
 			stop site        | There is no command 'stop': use 'docker stop'.
-			run -d nginx     | There is no command 'run': use 'docker run'.
+			exec -d nginx    | There is no command 'exec': use 'docker exec'.
 			restart web      | There is no command 'restart': use 'docker restart'.
 			ps --fitler=a=b  | Unknown option: '--fitler=a=b'. Did you mean '--filter'? 'dockermod ps --help'
 			""")

@@ -69,6 +69,12 @@ public final class Labels {
 	/** The ids of the secrets' versions that a container has, separated by commas. */
 	public static final String SECRETS = "dockermod.secrets";
 
+	/**
+	 * Marks a container of {@code dockermod run}. Its value is the container's name, so
+	 * it means nothing in an image.
+	 */
+	public static final String RUN = "dockermod.run";
+
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";
 

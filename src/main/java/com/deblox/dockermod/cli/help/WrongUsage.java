@@ -21,8 +21,8 @@ public final class WrongUsage {
 	 */
 	private static final Set<String> DOCKER = Set.of("attach", "build", "commit", "compose", "container", "cp",
 			"create", "diff", "exec", "export", "history", "image", "images", "import", "info", "inspect", "kill",
-			"load", "network", "pause", "port", "pull", "push", "rename", "restart", "rm", "rmi", "run", "save",
-			"start", "stats", "stop", "system", "tag", "top", "unpause", "volume", "wait");
+			"load", "network", "pause", "port", "pull", "push", "rename", "restart", "rm", "rmi", "save", "start",
+			"stats", "stop", "system", "tag", "top", "unpause", "volume", "wait");
 
 	private WrongUsage() {
 	}

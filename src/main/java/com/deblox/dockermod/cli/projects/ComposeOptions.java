@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,16 @@ final class ComposeOptions {
 	@Option(names = "--project-directory", paramLabel = "FOLDER",
 			description = "The folder at which relative paths start (default: that of the first compose file)")
 	private @Nullable Path directory;
+
+	/** Returns the name of the current folder's project, or fails with some advice. */
+	static String projectOfFolder(CliEnvironment environment, String advice) {
+		try {
+			return new ComposeOptions().locate(LocalCompose.here(environment)).name();
+		}
+		catch (CommandException ex) {
+			throw new CommandException(ex.status(), ex.getMessage() + "\n" + advice, ex);
+		}
+	}
 
 	/** Finds the files of the project, and leaves its model empty. */
 	LocalProject locate(LocalCompose compose) {

@@ -38,7 +38,7 @@ public record ProjectRun(DockerModCommand command, String name, @Nullable String
 			+ "(default: the node that has it, else the one that you are connected to)";
 
 	/** Several times the interval at which a node sends an empty line as a keep-alive. */
-	private static final Duration SILENCE = Duration.ofMinutes(1);
+	static final Duration SILENCE = Duration.ofMinutes(1);
 
 	ProjectRun(DockerModCommand command, String name) {
 		this(command, name, null);

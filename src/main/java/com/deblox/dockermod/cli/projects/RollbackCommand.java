@@ -84,7 +84,8 @@ public final class RollbackCommand implements Callable<Integer> {
 		if (this.list && this.to != null) {
 			throw new CommandException(ExitStatus.USAGE, "--list and --to exclude each other: use one of them");
 		}
-		ProjectRun run = new ProjectRun(this.parent, (this.name != null) ? this.name : projectOfFolder());
+		ProjectRun run = new ProjectRun(this.parent, (this.name != null) ? this.name : ComposeOptions
+			.projectOfFolder(this.parent.environment(), "Or name the project, as in 'dockermod rollback shop'"));
 		if (this.show != null) {
 			show(run.history(this.node, this.show), this.show);
 			return ExitStatus.SUCCESS;
@@ -119,16 +120,6 @@ public final class RollbackCommand implements Callable<Integer> {
 		run.follow("rollback", home, this.to, request);
 		this.parent.out().printNow("The project " + run.name() + " is rolled back on " + home + ".");
 		return ExitStatus.SUCCESS;
-	}
-
-	private String projectOfFolder() {
-		try {
-			return new ComposeOptions().locate(LocalCompose.here(this.parent.environment())).name();
-		}
-		catch (CommandException ex) {
-			throw new CommandException(ex.status(),
-					ex.getMessage() + "\nOr name the project, as in 'dockermod rollback shop'", ex);
-		}
 	}
 
 	/** Returns none if there is no such deploy, which the node then explains. */

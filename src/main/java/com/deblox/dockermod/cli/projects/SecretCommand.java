@@ -220,12 +220,9 @@ public final class SecretCommand implements Runnable {
 				throw new CommandException(ExitStatus.USAGE,
 						"--project-name and --all-projects exclude each other: use one of them");
 			}
-			try {
-				this.project = (this.isForAll || !this.project.isEmpty()) ? this.project
-						: new ComposeOptions().locate(LocalCompose.here(command.environment())).name();
-			}
-			catch (CommandException ex) {
-				throw new CommandException(ex.status(), ex.getMessage() + "\nOr add -p PROJECT, or --all-projects", ex);
+			if (!this.isForAll && this.project.isEmpty()) {
+				this.project = ComposeOptions.projectOfFolder(command.environment(),
+						"Or add -p PROJECT, or --all-projects");
 			}
 		}
 

@@ -12,10 +12,12 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -128,6 +130,57 @@ public record ContainerBuilder(EngineClient client) {
 					+ remedy);
 		}
 		return CopiedFiles.of(paths, container.id(), this.client);
+	}
+
+	/**
+	 * Returns the image's name if that still points to the container's image, and
+	 * otherwise the image's id.
+	 */
+	public String referenceToImage(ContainerDetails container, String imageName) {
+		String id = container.imageId();
+		try {
+			return this.client.findImage(imageName).id().equals(id) ? imageName : id;
+		}
+		catch (EngineException ex) {
+			// The lookup fails if the host with the name's newest image does not answer.
+			return id;
+		}
+	}
+
+	/**
+	 * Removes the daemon's defaults, which a container without a create record shows as
+	 * its own values. The node would refuse them from a user, and the daemon adds them
+	 * again.
+	 */
+	public void removeDefaults(ObjectNode hostConfig) {
+		if (hostConfig.path("CgroupnsMode").asString("").equals("host")) {
+			hostConfig.remove("CgroupnsMode");
+		}
+		if (!hostConfig.path("MaskedPaths").isEmpty() && !hostConfig.path("ReadonlyPaths").isEmpty()) {
+			hostConfig.remove(List.of("MaskedPaths", "ReadonlyPaths"));
+		}
+		String runtime = hostConfig.path("Runtime").asString("");
+		if (runtime.equals("runc") || (!runtime.isEmpty() && isDefault("DefaultRuntime", runtime))) {
+			hostConfig.remove("Runtime");
+		}
+		String driver = new HostConfig(hostConfig).logDriver();
+		if (!List.of("", "json-file", "local", "none").contains(driver) && isDefault("LoggingDriver", driver)) {
+			hostConfig.remove("LogConfig");
+		}
+	}
+
+	private boolean isDefault(String field, String value) {
+		return this.client.daemonSettings().path(field).asString("").equals(value);
+	}
+
+	/** Gives a new container the copied files of another one of this host. */
+	public void copyFiles(CopiedFiles files, ContainerDetails from, String id) {
+		files.write(id, this.client);
+		ContainerFiles large = new ContainerFiles(this.client);
+		for (String path : files.paths()) {
+			large.ensureFolder(id, UnixPaths.parent(path));
+			large.copy(from.id(), path, this.client, id);
+		}
 	}
 
 	/**

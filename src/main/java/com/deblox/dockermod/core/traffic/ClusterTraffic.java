@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.routing.Cluster;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,6 +49,8 @@ record ClusterTraffic(Cluster cluster, ContainerIndex index, TrafficProperties p
 					(own) -> (own.project().isEmpty() ? this.index.all() : this.index.byProject(own.project())).stream()
 						.filter((other) -> other.isRunning() && !stopping.contains(other.id())
 								&& !stopping.contains(TemporaryName.original(other.name())))
+						.filter((other) -> Stream.ofNullable(ReplicaTrait.of(other))
+							.noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)))
 						.anyMatch((other) -> serviceOf(other).equals(serviceOf(own))));
 	}
 

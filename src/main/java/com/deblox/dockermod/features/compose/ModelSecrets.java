@@ -35,6 +35,9 @@ public final class ModelSecrets {
 	private static final Set<String> PRIVATE = Set.of("environment", "command", "entrypoint", "healthcheck", "logging",
 			"pre_start", "post_start", "pre_stop");
 
+	/** The variable that makes the hash of a service unguessable. */
+	public static final String SALT = "DOCKERMOD_SALT";
+
 	private static final int MOST_CHARACTERS = 1_000_000;
 
 	private final String project;
@@ -157,8 +160,7 @@ public final class ModelSecrets {
 					.stream()
 					.filter((secret) -> this.values.containsKey(secret.name().name()))
 					.findFirst()
-					.ifPresent(
-							(secret) -> service.withObjectProperty("environment").put("DOCKERMOD_SALT", secret.salt()));
+					.ifPresent((secret) -> service.withObjectProperty("environment").put(SALT, secret.salt()));
 			}
 		});
 	}

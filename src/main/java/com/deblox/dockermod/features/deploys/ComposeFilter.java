@@ -14,7 +14,10 @@ import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
+import com.deblox.dockermod.features.deploys.containers.OneOffCommand;
+import com.deblox.dockermod.features.deploys.containers.OneOffContainers;
 import com.deblox.dockermod.features.deploys.request.CallReader;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
@@ -84,6 +87,9 @@ public final class ComposeFilter implements EngineFilter {
 			case PREVIEW_DOWN -> json(projects.previewDown(project, context));
 			case DOWN -> lines(context, () -> projects.down(project, context));
 			case PROGRESS -> lines(context, () -> projects.progress(project));
+			case ONE_OFF -> services.oneOffs()
+				.open(String.valueOf(request.path().parameter("replica")),
+						OneOffCommand.of(DockerFormat.readLeniently(request.body())), context);
 			case HOOKS -> json(projects.hooks(project, context));
 		};
 	}
@@ -120,7 +126,8 @@ public final class ComposeFilter implements EngineFilter {
 	}
 
 	/** The beans that the filter resolves lazily. */
-	record Services(LocalProjects projects, CallReader reader, DeployChecks checks, DeploySequence sequence) {
+	record Services(LocalProjects projects, CallReader reader, DeployChecks checks, DeploySequence sequence,
+			OneOffContainers oneOffs) {
 
 	}
 

@@ -85,7 +85,7 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 		}
 	}
 
-	private static EngineRequest request(ProjectId project, DockerPath path, RequestContext context) {
+	static EngineRequest request(ProjectId project, DockerPath path, RequestContext context) {
 		return EngineRequest.of("POST", path.with("project", project.name()), context, Deadline.whileActive(SILENCE))
 			.withStreaming(StreamOptions.ANSWER);
 	}

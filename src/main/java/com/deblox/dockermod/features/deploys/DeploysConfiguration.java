@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.deploys;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.base.docker.DaemonMonitor;
+import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
@@ -10,6 +12,8 @@ import com.deblox.dockermod.features.deploys.checks.DraftChecker;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.LastDeploys;
+import com.deblox.dockermod.features.deploys.containers.LostInputs;
+import com.deblox.dockermod.features.deploys.containers.OneOffContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -32,25 +36,33 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ ProjectsController.class, BlobsController.class, DeploySnapshots.class, SnapshotUpkeep.class,
-		ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class, ProjectCatalog.class,
-		ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployRequests.class, DeployImages.class,
-		DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class,
-		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
-		DeployDispatch.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
-		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, FailedDeploys.class,
-		HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
-		ComposeFilter.Services.class })
+@Import({ ProjectsController.class, BlobsController.class, OneOffController.class, DeploySnapshots.class,
+		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class,
+		ProjectCatalog.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployRequests.class,
+		DeployImages.class, DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class,
+		Rollouts.class, WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class,
+		DeployTurns.class, DeployDispatch.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
+		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class,
+		FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class,
+		NetworkChanges.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean
 	DeployHistory deployHistory(DurableMaps maps, Clock clock) {
 		return new DeployHistory(maps.open("compose-deploys", Deploy.class), clock);
+	}
+
+	@Bean
+	OneOffContainers oneOffContainers(NodeName self, @Qualifier("hostEngine") Engine host, DaemonMonitor monitor) {
+		OneOffContainers containers = new OneOffContainers(self, host);
+		monitor.addListener(containers);
+		return containers;
 	}
 
 	@Bean

@@ -351,7 +351,7 @@ public final class Projects implements Secrets.Deployments {
 		this.rights.checkUse(target.context(), USE);
 	}
 
-	private ProjectId locate(Target target) {
+	ProjectId locate(Target target) {
 		checkUse(target);
 		Caller caller = target.context().caller();
 		if (target.node() != null) {

@@ -165,7 +165,7 @@ class ProjectsController {
 		return target;
 	}
 
-	private static void write(EngineResponse answer, HttpServletResponse response) throws IOException {
+	static void write(EngineResponse answer, HttpServletResponse response) throws IOException {
 		byte[] body = answer.takeBody();
 		StreamedResponse.head(response, answer);
 		response.getOutputStream().write(body);

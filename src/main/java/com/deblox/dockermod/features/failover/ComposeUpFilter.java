@@ -25,10 +25,11 @@ import com.deblox.dockermod.core.projects.LostReplicas;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets compose deploy while a host is unavailable. If a missing container has no safe
- * replacement, it refuses each create of the project, so that compose replaces none of
- * the other containers. {@link ComposeUpRollbacks} then starts those that compose has
- * stopped. It never refuses a read, a stop or the removal of a container. Thread-safe.
+ * Applies the {@link ReplacementCheck}, and lets compose deploy while a host is
+ * unavailable. If a missing container has no safe replacement, it refuses each create of
+ * the project, so that compose replaces none of the other containers.
+ * {@link ComposeUpRollbacks} then starts those that compose has stopped. It never refuses
+ * a read, a stop or the removal of a container. Thread-safe.
  * <p>
  * The refusal also hits a deploy of single services, because a node cannot see which
  * services compose means. A replacement may take the fixed name of a missing container,
@@ -59,7 +60,10 @@ public final class ComposeUpFilter implements EngineFilter {
 
 	private final ComposeUpRollbacks rollbacks;
 
-	ComposeUpFilter(MissingReplicas missing, ComposeUpRollbacks rollbacks) {
+	private final ReplacementCheck replacements;
+
+	ComposeUpFilter(MissingReplicas missing, ComposeUpRollbacks rollbacks, ReplacementCheck replacements) {
+		this.replacements = replacements;
 		this.missing = missing;
 		this.leftovers = missing.leftovers();
 		this.rollbacks = rollbacks;
@@ -115,6 +119,7 @@ public final class ComposeUpFilter implements EngineFilter {
 		this.missing.locations().nameOwner(spec, request.caller());
 		CreateRequest replica = new CreateRequest(spec);
 		return this.rollbacks.attempt(replica.label(Labels.PROJECT), request, (deploy) -> {
+			this.replacements.checkCreate(replica, request);
 			MissingReplicas.Found found = this.missing.find(ComposeProject.of(spec, request.caller()), request);
 			if (request.header(LostReplicas.PLANNED) == null) {
 				found.check(deploy.hasStopped());
@@ -157,6 +162,7 @@ public final class ComposeUpFilter implements EngineFilter {
 			// compose 1 also disconnects a container for a plain start
 			if (deploy.hasStopped()) {
 				this.missing.find(projectOf(found.getFirst()), request).check(true);
+				this.replacements.checkNetwork(projectOf(found.getFirst()), found.getFirst().name(), request);
 			}
 			return next.execute(request);
 		});

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records the containers that compose stops, and starts them again if its deploy fails
- * because of an unavailable host. It acts with the rights of the client, even if that
- * client has disconnected. Thread-safe.
+ * because of an unavailable host or the {@link ReplacementCheck}. It acts with the rights
+ * of the client, even if that client has disconnected. Thread-safe.
  * <p>
  * A rollback also follows if the new file needs the lost host for the first time, or no
  * other host has room. It starts the containers that ran before, or their replacements,
@@ -158,7 +158,7 @@ final class ComposeUpRollbacks {
 
 	/**
 	 * Executes a request that only a deploy sends, and rolls the deploy back if the
-	 * request fails because of an unavailable host.
+	 * request fails because of an unavailable host or the {@link ReplacementCheck}.
 	 */
 	EngineResponse attempt(String project, EngineRequest request, Function<RollbackSteps, EngineResponse> attempt) {
 		RollbackSteps deploy = deploy(project, request);
@@ -167,7 +167,7 @@ final class ComposeUpRollbacks {
 				return attempt.apply(deploy);
 			}
 			catch (EngineException ex) {
-				if (!isForUnavailableHost(ex.errorCode())) {
+				if (!(ex instanceof ReplacementCheck.Refused) && !isForUnavailableHost(ex.errorCode())) {
 					throw ex;
 				}
 				EngineClient client = new EngineClient(this.cluster, request.context());

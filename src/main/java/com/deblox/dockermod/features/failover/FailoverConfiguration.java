@@ -23,6 +23,7 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Locations;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.core.projects.DeployInputs;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
@@ -70,8 +71,10 @@ class FailoverConfiguration {
 	}
 
 	@Bean
-	ComposeUpFilter composeUpFilter(Cluster cluster, ContainerIndex index, MissingReplicas missing) {
-		return new ComposeUpFilter(missing, new ComposeUpRollbacks(cluster, index));
+	ComposeUpFilter composeUpFilter(Cluster cluster, ContainerIndex index, MissingReplicas missing,
+			DeployInputs inputs) {
+		return new ComposeUpFilter(missing, new ComposeUpRollbacks(cluster, index),
+				new ReplacementCheck(cluster, index, inputs));
 	}
 
 	@Bean

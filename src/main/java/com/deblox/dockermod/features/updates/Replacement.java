@@ -12,18 +12,15 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.labels.TemporaryName;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.images.ComposeImage;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.ChangedFiles;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
-import com.deblox.dockermod.core.recreation.ContainerFiles;
 import com.deblox.dockermod.core.recreation.CopiedFiles;
 import com.deblox.dockermod.core.recreation.CreateRecord;
 import com.deblox.dockermod.core.recreation.CreateSpec;
@@ -118,23 +115,12 @@ final class Replacement {
 		}
 	}
 
-	/**
-	 * Returns the image's name if that still points to the container's image, and
-	 * otherwise the image's id.
-	 */
 	private String referenceToOwnImage(String imageName) {
 		if (this.client.findImageOf(this.old).isMissing()) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(), "The host has lost the image of " + this.name
 					+ ", as it does when a build takes the tag: do not keep the image, and the container gets the new one");
 		}
-		String id = this.old.imageId();
-		try {
-			return this.client.findImage(imageName).id().equals(id) ? imageName : id;
-		}
-		catch (EngineException ex) {
-			// The lookup fails if the host with the name's newest image does not answer.
-			return id;
-		}
+		return this.builder.referenceToImage(this.old, imageName);
 	}
 
 	/**
@@ -172,36 +158,10 @@ final class Replacement {
 		}
 		spec.withObjectProperty(SpecValue.LABELS).put(RequestId.LABEL, this.client.context().id().value());
 		if (!this.client.context().caller().isAdmin()) {
-			removeDefaults(hostConfig);
+			this.builder.removeDefaults(hostConfig);
 		}
 		hostConfig.set(RESTART_POLICY, Retirement.noRestart());
 		return record;
-	}
-
-	/**
-	 * Removes the daemon's defaults, which a container without a create record shows as
-	 * its own values. The node would refuse them from a user, and the daemon adds them
-	 * again.
-	 */
-	private void removeDefaults(ObjectNode hostConfig) {
-		if (hostConfig.path("CgroupnsMode").asString("").equals("host")) {
-			hostConfig.remove("CgroupnsMode");
-		}
-		if (!hostConfig.path("MaskedPaths").isEmpty() && !hostConfig.path("ReadonlyPaths").isEmpty()) {
-			hostConfig.remove(List.of("MaskedPaths", "ReadonlyPaths"));
-		}
-		String runtime = hostConfig.path("Runtime").asString("");
-		if (runtime.equals("runc") || (!runtime.isEmpty() && isDefault("DefaultRuntime", runtime))) {
-			hostConfig.remove("Runtime");
-		}
-		String driver = new HostConfig(hostConfig).logDriver();
-		if (!List.of("", "json-file", "local", "none").contains(driver) && isDefault("LoggingDriver", driver)) {
-			hostConfig.remove("LogConfig");
-		}
-	}
-
-	private boolean isDefault(String field, String value) {
-		return this.client.daemonSettings().path(field).asString("").equals(value);
 	}
 
 	private void judge(String settings, CopiedFiles files) {
@@ -213,12 +173,7 @@ final class Replacement {
 	}
 
 	private void fill(String id, CreateRecord record, CopiedFiles files) {
-		files.write(id, this.client);
-		ContainerFiles large = new ContainerFiles(this.client);
-		for (String path : files.paths()) {
-			large.ensureFolder(id, UnixPaths.parent(path));
-			large.copy(this.old.id(), path, this.client, id);
-		}
+		this.builder.copyFiles(files, this.old, id);
 		if (!this.builder.complete(id, record, files) && record.hasOtherImageName()) {
 			this.warnings.add("The node cannot store the record of " + this.name + ", which therefore names its image "
 					+ "by its id. To update it later, name the image " + record.image() + ".");

@@ -16,10 +16,17 @@ class ProjectsControllerTests extends ServedApi {
 	@ParameterizedTest
 	@CsvSource({ "GET, ''", "GET, /shop/files", "DELETE, /shop/files", "POST, /shop/check", "POST, /shop/up",
 			"POST, /shop/down", "POST, /shop/down/preview", "GET, /shop/progress", "POST, /shop/deploy",
-			"POST, /shop/deploy/preview", "POST, /shop/rollback", "POST, /shop/rollback/preview",
-			"GET, /shop/deploys" })
+			"POST, /shop/deploy/preview", "POST, /shop/rollback", "POST, /shop/rollback/preview", "GET, /shop/deploys",
+			"POST, /shop/run" })
 	void requestWhenFromViewerIsRefused(String method, String path) {
 		assertThat(as("viewer/vera/", method, "/cluster/projects" + path).statusCode()).isEqualTo(403);
+	}
+
+	@Test
+	void runWhenAFieldIsWrongNamesIt() {
+		assertThat(post("/cluster/projects/shop/run", "{}").body()).contains("service", "is missing");
+		assertThat(post("/cluster/projects/shop/run", "{\"privileged\": true}").body()).contains("is unknown");
+		assertThat(post("/cluster/projects/shop/run", "{\"command\": \"ls\"}").body()).contains("an array of texts");
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.failover;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.Subnet;
 import com.deblox.dockermod.core.placement.Locations;
+import com.deblox.dockermod.core.projects.DeployInputs;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,10 +74,13 @@ class ComposeUpFilterTests {
 
 	private final Leftovers leftovers = new Leftovers(inMemory(), this.copies, this.index, this.resources);
 
+	private final List<String> lost = new ArrayList<>();
+
 	private final ComposeUpFilter deploys = new ComposeUpFilter(
 			new MissingReplicas(this.cluster, this.index, this.resources, mock(Locations.class), this.copies,
 					this.leftovers),
-			new ComposeUpRollbacks(this.cluster, this.index, Duration.ZERO, Duration.ofDays(1)));
+			new ComposeUpRollbacks(this.cluster, this.index, Duration.ZERO, Duration.ofDays(1)),
+			new ReplacementCheck(this.cluster, this.index, (old, replacement, context) -> this.lost));
 
 	private String home = "a";
 
@@ -251,6 +256,18 @@ class ComposeUpFilterTests {
 		assertThat(send(Requests.post("networks", "net", "disconnect"))).isEqualTo(204);
 		send(Requests.post("containers", Sha256.hex("webb"), "stop"));
 		assertRefused(Requests.post("networks", "net", "disconnect"), "run again: web-b");
+	}
+
+	@Test
+	void replacementThatLacksAnInputIsRefusedUnlessADeploySendsIt() {
+		this.lost.add("the secret KEY");
+		this.status = 204;
+		EngineRequest replace = create("web", Sha256.hex("webb").substring(0, 12) + "_web-b");
+		assertThat(send(replace.withHeader(DeployInputs.HEADER, "1"))).isEqualTo(204);
+		assertThat(send(create("other", "new"))).isEqualTo(204);
+		send(Requests.post("containers", add("proxy", "b", ""), "stop"));
+		assertRefused(replace, "'dockermod deploy'. These containers run again: proxy-b");
+		assertRefused(Requests.post("networks", "net", "disconnect"), "the secret KEY");
 	}
 
 	@Test

@@ -39,6 +39,7 @@ import com.deblox.dockermod.features.backups.Backups;
 import com.deblox.dockermod.features.backups.Restores;
 import com.deblox.dockermod.features.deploys.ComposeFixtures;
 import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.failover.Failovers;
 import com.deblox.dockermod.features.ingress.IngressBeans;
 import com.deblox.dockermod.features.limits.ClusterUsage;
@@ -292,6 +293,11 @@ public abstract class ServedApi {
 		@Bean
 		RoleRights rights() {
 			return new RoleRights();
+		}
+
+		@Bean
+		ProjectContainers projectContainers() {
+			return mock();
 		}
 
 		@Bean

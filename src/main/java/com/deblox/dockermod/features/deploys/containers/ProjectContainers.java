@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.deploys.containers;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +40,7 @@ import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -92,6 +95,34 @@ public final class ProjectContainers {
 	public Map<String, List<ContainerSummary>> list(ProjectId project, RequestContext context) {
 		return list(this.places.nodesOf(project, context), project, context, (host) -> {
 		});
+	}
+
+	/**
+	 * Finds the replica that has the deployed version of a service. During a deploy, that
+	 * is the oldest one that runs.
+	 */
+	public ContainerSummary findDeployed(ProjectId project, String service, RequestContext context) {
+		Map<String, List<ContainerSummary>> all = list(project, context);
+		// an administrator also sees the containers of users, who can write any label
+		Map<String, List<ContainerSummary>> byOwner = new TreeMap<>();
+		for (ContainerSummary row : all.getOrDefault(service, List.of())) {
+			ContainerDetails replica = new ContainerDetails(inspectOn(nodeOf(row), row, context));
+			if (!replica.json().isMissingNode() && this.places.projectOf(replica).node().equals(project.node())) {
+				byOwner.computeIfAbsent(replica.owner(), (owner) -> new ArrayList<>()).add(row);
+			}
+		}
+		if (!byOwner.containsKey(project.owner()) && byOwner.size() > 1) {
+			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" and ", byOwner.keySet())
+					+ " each have a project " + project.name() + ": use a token of the owner that you mean");
+		}
+		return byOwner.getOrDefault(project.owner(), rowsOf(byOwner))
+			.stream()
+			.min(Comparator.comparing((ContainerSummary row) -> !row.status().equals("running"))
+				.thenComparingLong(ContainerSummary::created))
+			.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null,
+					"The project " + project.name() + " has no container of the service " + BadRequests.shown(service)
+							+ " on an available host: deploy it"
+							+ (all.isEmpty() ? "" : ", or name one of " + String.join(", ", all.keySet()))));
 	}
 
 	/**

@@ -23,6 +23,9 @@ public enum ComposeVerb {
 	/** Follows the output of the last run. */
 	PROGRESS("progress"),
 
+	/** Creates a one-off container beside a replica. */
+	ONE_OFF("run"),
+
 	/** Reads the hooks of the services. */
 	HOOKS("hooks");
 

@@ -1,0 +1,184 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.containers.MoveCommand;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * {@code dockermod run}: lets a node create a one-off container, and keeps it alive. The
+ * docker command starts it, because that handles terminals and signals on each system.
+ */
+@Command(name = "run",
+		description = "Runs a command in a one-off container of a deployed service, with its image, secrets, files, volumes and networks. "
+				+ "The container gets no requests, and is removed when the command exits or you disconnect.",
+		footer = { "",
+				"Options go before the service. Once the command has started, the exit status is its own. This machine needs the docker command, but no daemon." })
+public final class RunCommand implements Callable<Integer> {
+
+	/** Docker cannot turn detaching off, and a console needs its default, Ctrl-P. */
+	private static final String DETACH_KEYS = "ctrl-^,ctrl-],ctrl-_,ctrl-^,d,e,t,a,c,h";
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(index = "0", paramLabel = "SERVICE", description = "The service")
+	private String service = "";
+
+	@Parameters(index = "1..*", paramLabel = "ARGUMENT",
+			description = "The command and its arguments (default: those of the service)")
+	private List<String> words = new ArrayList<>();
+
+	@Option(names = { "-p", "--project-name" }, paramLabel = "PROJECT",
+			description = "The compose project (default: that of this folder)")
+	private @Nullable String project;
+
+	@Option(names = "--on", paramLabel = "NODE",
+			description = "The home of the project, if several nodes have the name")
+	private @Nullable String node;
+
+	@Option(names = { "-e", "--env" }, paramLabel = "NAME[=VALUE]",
+			description = "Set a variable, by default to its value in your shell. Can be repeated")
+	private List<String> variables = new ArrayList<>();
+
+	@Option(names = { "-u", "--user" }, paramLabel = "UID",
+			description = "The name or the id of the user in the container")
+	private @Nullable String user;
+
+	@Option(names = { "-w", "--workdir" }, paramLabel = "PATH", description = "The working directory in the container")
+	private @Nullable String workdir;
+
+	@Option(names = "--entrypoint", paramLabel = "PROGRAM", description = "Replace the entrypoint")
+	private @Nullable String entrypoint;
+
+	@Option(names = { "-T", "--no-tty" }, description = "Use pipes, even in a terminal")
+	private boolean noTty;
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		ObjectNode request = request();
+		Path docker = this.parent.environment().program("docker");
+		if (docker == null) {
+			throw new CommandException(ExitStatus.FAILED,
+					"This machine lacks the docker command, which attaches to the container: install it. It needs no daemon here");
+		}
+		String name = (this.project != null) ? this.project
+				: ComposeOptions.projectOfFolder(this.parent.environment(), "Or add -p PROJECT");
+		ProjectRun target = new ProjectRun(this.parent, name);
+		JsonNode preview = this.parent.node()
+			.exchangeIfKnown("POST", target.path("run", this.node).with("preview", true), request, NodeClient.TIMEOUT,
+					"cannot run one-off containers: upgrade it first");
+		if (this.dryRun) {
+			this.parent.out()
+				.printNow("The command would run on " + CliJson.text(preview, "dockerInstance")
+						+ ", with the settings of " + CliJson.text(preview, "replica") + ".");
+			return ExitStatus.SUCCESS;
+		}
+		ProcessBuilder start = new ProcessBuilder(docker.toAbsolutePath().toString(), "start", "--attach",
+				"--interactive", "--detach-keys=" + DETACH_KEYS)
+			.inheritIO();
+		start.environment().clear();
+		start.environment().putAll(this.parent.environment().env());
+		// nothing is built, so there is no reason for a warning about the builder
+		start.environment().put("DOCKER_BUILDKIT", "0");
+		try {
+			return DockerConnection.use(this.parent, start, () -> run(target, request, start));
+		}
+		catch (IOException | JacksonException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The command has not started (" + ex + "): try again", ex);
+		}
+	}
+
+	private int run(ProjectRun target, JsonNode request, ProcessBuilder start) throws IOException {
+		try (InputStream response = this.parent.node()
+			.download(target.path("run", this.node), request, Map.of(), MoveCommand.PLANNING_TIME,
+					ProjectRun.SILENCE)) {
+			BufferedReader lines = new BufferedReader(new InputStreamReader(response, StandardCharsets.UTF_8));
+			start.command().add(target.printUntil("id", lines, "").asString(""));
+			return await(start.start(), response);
+		}
+	}
+
+	private ObjectNode request() {
+		ObjectNode request = JsonNodeFactory.instance.objectNode()
+			.put("service", this.service)
+			.put("tty", this.parent.environment().terminal() && !this.noTty)
+			.put("entrypoint", this.entrypoint)
+			.put("user", this.user)
+			.put("workdir", this.workdir)
+			.removeNulls();
+		this.words.forEach(request.putArray("command")::add);
+		this.variables.stream().map(this::withValue).forEach(request.putArray("env")::add);
+		return request;
+	}
+
+	private String withValue(String variable) {
+		if (variable.contains("=")) {
+			return variable;
+		}
+		String value = this.parent.environment().env().get(variable);
+		if (value == null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"Your shell has no variable " + variable + ": export it, or write --env " + variable + "=VALUE");
+		}
+		return variable + "=" + value;
+	}
+
+	/**
+	 * Returns the status of the command. If the response ends first, the node stops the
+	 * command, which may then exit with 0 although its work is not done.
+	 */
+	private static int await(Process docker, InputStream response) {
+		CompletableFuture<?> end = CompletableFuture.runAsync(() -> drain(response),
+				Thread.ofPlatform().daemon()::start);
+		CompletableFuture.anyOf(docker.onExit(), end).join();
+		if (!end.isDone()) {
+			return docker.exitValue();
+		}
+		// docker needs a moment to restore the terminal
+		docker.destroy();
+		docker.onExit().completeOnTimeout(docker, 5, TimeUnit.SECONDS).join().destroyForcibly();
+		throw new CommandException(ExitStatus.NO_NODE,
+				"The connection with the node broke off, so the container is stopped: check how far the command has come, and run it again");
+	}
+
+	private static void drain(InputStream response) {
+		try {
+			response.transferTo(OutputStream.nullOutputStream());
+		}
+		catch (IOException ex) {
+			// any end of the response means the same
+		}
+	}
+
+}

@@ -1,0 +1,109 @@
+package com.deblox.dockermod.features.deploys.containers;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.server.rest.MessageField;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a client wants to run in a one-off container of a service. Clients and other
+ * versions write these names.
+ *
+ * @param command empty for that of the service
+ * @param env further variables, as {@code NAME=value}
+ */
+public record OneOffCommand(String service, List<String> command, List<String> env, @Nullable String entrypoint,
+		@Nullable String user, @Nullable String workdir, boolean tty) {
+
+	private static final List<MessageField> FIELDS = List.of(MessageField.text("service"),
+			new MessageField("command", false, "an array of texts",
+					(value) -> value.isArray() && value.valueStream().allMatch(JsonNode::isString)),
+			MessageField.texts("env"), new MessageField("entrypoint", false, "a text", JsonNode::isString),
+			MessageField.text("user"), MessageField.text("workdir"), MessageField.flag("tty"));
+
+	/**
+	 * Any other label could make a node, a proxy or a scheduler treat it as a replica.
+	 */
+	private static final List<String> LABELS = List.of(Labels.PROJECT, Labels.SERVICE, Labels.CONFIG_HASH, Labels.HOME,
+			Labels.SECRETS, Caller.OWNER);
+
+	/** With these variables, nginx-proxy would send visitors. */
+	private static final List<String> OF_PROXIES = List.of("VIRTUAL_HOST", "VIRTUAL_HOST_MULTIPORTS");
+
+	/** Reads and checks the body of a request. */
+	public static OneOffCommand of(JsonNode body) {
+		body.forEachEntry((name, value) -> FIELDS.stream()
+			.filter((field) -> field.name().equals(name))
+			.findAny()
+			.orElseThrow(() -> BadRequests.badRequest("The field \"" + BadRequests.shown(name) + "\" is unknown: use "
+					+ FIELDS.stream().map(MessageField::name).collect(Collectors.joining(", "))))
+			.check(value));
+		if (!body.has("service")) {
+			throw FIELDS.getFirst().missing("a one-off container");
+		}
+		return new OneOffCommand(body.path("service").asString(), DockerFormat.texts(body.path("command")),
+				DockerFormat.texts(body.path("env")), body.path("entrypoint").asString(null),
+				body.path("user").asString(null), body.path("workdir").asString(null),
+				body.path("tty").asBoolean(false));
+	}
+
+	/** Turns the spec of a replica into that of the one-off container with a name. */
+	void applyTo(ObjectNode spec, String name) {
+		spec.withObjectProperty("Labels")
+			.retain(LABELS)
+			.put(Labels.ONE_OFF, "True")
+			.put(Labels.RUN, name)
+			.put("traefik.enable", "false");
+		// Docker's DNS also answers for a host name
+		spec.remove(List.of("Hostname", "MacAddress"));
+		new CreateRequest(spec).endpoints()
+			.forEach((endpoint) -> endpoint.asObject().remove(List.of("Aliases", "IPAMConfig", "MacAddress")));
+		spec.withObjectProperty("HostConfig")
+			.put("AutoRemove", true)
+			.remove(List.of("RestartPolicy", "PortBindings", "PublishAllPorts"));
+		spec.putObject("Healthcheck").putArray("Test").add("NONE");
+		List.of("AttachStdin", "AttachStdout", "AttachStderr", "OpenStdin", "StdinOnce")
+			.forEach((flag) -> spec.put(flag, true));
+		spec.put("Tty", this.tty);
+		writeProgram(spec);
+	}
+
+	private void writeProgram(ObjectNode spec) {
+		Map<String, String> variables = new LinkedHashMap<>();
+		Consumer<String> set = (entry) -> variables.put(entry.split("=", 2)[0], entry);
+		new CreateRequest(spec).env().forEach(set);
+		OF_PROXIES.forEach(variables::remove);
+		this.env.forEach(set);
+		variables.values().forEach(spec.putArray("Env")::add);
+		if (this.entrypoint != null) {
+			spec.putArray("Entrypoint").add(this.entrypoint);
+		}
+		if (this.entrypoint != null || !this.command.isEmpty()) {
+			this.command.forEach(spec.putArray("Cmd")::add);
+		}
+		if (this.user != null) {
+			spec.put("User", this.user);
+		}
+		if (this.workdir != null) {
+			spec.put("WorkingDir", this.workdir);
+		}
+	}
+
+	/** Leaves out the variables and the arguments, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "OneOffCommand[" + this.service + "]";
+	}
+
+}

@@ -1,0 +1,149 @@
+package com.deblox.dockermod.features.deploys.containers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.lab.Docker;
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.OverlayLab;
+import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * {@code dockermod run} has all that a deploy gave, and plain compose takes none of it.
+ */
+class OneOffLabTests extends LabTests {
+
+	@TempDir
+	Path folder;
+
+	private LabNode client = node1;
+
+	@AfterEach
+	void clean() {
+		repair();
+		shop().clean();
+		await(30).until(() -> this.client.send("DELETE", "/cluster/secrets/WORD?project=shop").status() != 409);
+	}
+
+	private DeployLab shop() {
+		return new DeployLab(this.folder.resolve("shop"), this.client);
+	}
+
+	private void deploy(String home, String more) throws IOException {
+		shop().write("site.conf", "file");
+		shop().write("compose.yaml", """
+				services:
+				  web:
+				    WEB
+				    restart: always
+				    environment: {V: replica, WORD: '${WORD}'}
+				""" + more);
+		assertThat(this.client.send("PUT", "/cluster/secrets/WORD?project=shop", "{\"data\": \"c2VjcmV0\"}").status())
+			.isEqualTo(200);
+		shop().deploy("--from-checkout", "--on", home);
+	}
+
+	/**
+	 * Runs a line of the shell in which {@code $RUN} is the command up to its service.
+	 */
+	private Docker shell(String line) {
+		return Docker.other(lab.socket("node1"), "env", "DOCKERMOD_NODE=" + this.client.uri(),
+				"DOCKERMOD_TOKEN=" + this.client.token(),
+				"RUN=" + Path.of("script/dockermod").toAbsolutePath() + " run -p shop", "sh", "-c", line);
+	}
+
+	private Process startEndless() throws IOException {
+		Path out = this.folder.resolve("out");
+		Path err = this.folder.resolve("err");
+		Process run = Dockermod.start(this.client, out, err, "run", "-p", "shop", "-e", "V=one-off", "web");
+		await(60).untilAsserted(
+				() -> assertThat(Files.readString(out) + Files.readString(err)).contains("starting one-off"));
+		return run;
+	}
+
+	private static void awaitRemoval() {
+		await(60).untilAsserted(() -> assertThat(DeployLab.names()).containsExactly("shop-web-1"));
+	}
+
+	@Test
+	void runOfAUserHasTheDeployedSettingsAndEndsWithItsClient() throws IOException {
+		this.client = new LabNode("node1", node1.uri(), Person.of(node1, this.folder, "ann", "user").token());
+		deploy("node3", """
+				    volumes: ['./site.conf:/site.conf:ro', /data]
+				    configs: [inline]
+				    ports: ['80']
+				configs: {inline: {content: config}}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				""");
+		Docker piped = shell(
+				"echo input | $RUN web sh -c 'cat >/data/row; echo $WORD $(cat /site.conf /inline) $(wget -qO- web); exit 7'");
+		assertThat(piped.output()).contains("secret fileconfig replica");
+		assertThat(piped.exit()).isEqualTo(7);
+		assertThat(shell("script -qec \"$RUN web tty\" /dev/null").output()).contains("/dev/pts/");
+		assertThat(shell("$RUN web missing").exit()).isNotZero();
+		assertThat(shell("$RUN typo").output()).contains("name one of web");
+		awaitRemoval();
+
+		Process run = startEndless();
+		try {
+			assertThat(DeployLab.docker("exec", "shop-web-1", "sh", "-c", "for i in $(seq 20); do wget -qO- web; done")
+				.lines()).containsOnly("replica");
+			assertThat(DeployLab.docker("inspect", "-f",
+					"{{.HostConfig.ContainerIDFile}} {{.HostConfig.Memory}} {{len .HostConfig.PortBindings}}",
+					DeployLab.names().getLast()))
+				.isEqualTo("dockermod.owner=ann 536870912 0");
+		}
+		finally {
+			run.destroyForcibly();
+		}
+		awaitRemoval();
+		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/data/row")).isEqualTo("input");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void runWhoseNodeDiesFailsAndIsRemoved() throws IOException {
+		deploy("node2", "    ports: ['18080:80']\n");
+		Process run = startEndless();
+		breaks("kill", "node2");
+		assertThat(run.onExit()).succeedsWithin(Duration.ofMinutes(2)).matches((ended) -> ended.exitValue() != 0);
+		repair();
+		awaitRemoval();
+	}
+
+	@Test
+	void composeUpThatWouldLoseASecretLeavesTheProjectRunning() throws IOException {
+		deploy("node1", """
+				  proxy:
+				    WEB
+				    environment: {V: proxy}
+				    depends_on: {web: {condition: service_started, restart: true}}
+				networks: {default: }
+				""");
+		List<String> before = DeployLab.containers();
+		Docker refused = lab.compose("node2", shop().folder(), "up", "-d");
+		assertThat(refused.output()).contains("the secret WORD", "'dockermod deploy'");
+		assertThat(refused.exit()).isNotZero();
+		assertThat(DeployLab.containers()).isEqualTo(before);
+		shop().write("compose.override.yaml", "networks: {default: {labels: {changed: now}}}");
+		assertThat(lab.compose("node1", shop().folder(), "up", "-d").output()).contains("the secret WORD");
+		assertThat(DeployLab.docker("exec", "shop-proxy-1", "wget", "-qO-", "web")).isEqualTo("replica");
+
+		Files.delete(shop().folder().resolve("compose.override.yaml"));
+		shop().write(".env", "WORD=secret");
+		OverlayLab.done(lab.compose("node1", shop().folder(), "up", "-d"));
+	}
+
+}
