@@ -36,6 +36,7 @@
 		<spring-modulith.version>2.1.1</spring-modulith.version>
 		<swagger-parser.version>2.1.49</swagger-parser.version>
 		<swagger-ui.version>5.36.0</swagger-ui.version>
+		<jimfs.version>1.3.1</jimfs.version>
 		<testcontainers.version>2.0.5</testcontainers.version>
 		<checkstyle.version>13.11.0</checkstyle.version>
 		<error-prone.version>2.52.0</error-prone.version>
@@ -280,6 +281,13 @@
 			<groupId>org.testcontainers</groupId>
 			<artifactId>testcontainers-junit-jupiter</artifactId>
 			<version>${testcontainers.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<!-- a file system with the paths of Windows -->
+		<dependency>
+			<groupId>com.google.jimfs</groupId>
+			<artifactId>jimfs</artifactId>
+			<version>${jimfs.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<!-- runs the tests with Testcontainers in a process of their own -->

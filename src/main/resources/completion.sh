@@ -3,7 +3,7 @@
 # Prints the candidates for the last argument, one on each line; the others are the words before it. The exit status is 9 if it
 # is the name of a file.
 _dockermod_candidates() {
-  local IFS=' ' command='' option='' found='' start='' kind='' word='' node='' token_file='' cacert=''
+  local IFS=' ' command='' option='' found='' start='' kind='' word='' node='' token_file='' cacert='' context=''
   while [ $# -gt 1 ]; do
     if [ -n "$option" ]; then
       option=$option=$1
@@ -22,6 +22,7 @@ _dockermod_candidates() {
     case $option in
       --node=*) node=${option#*=} ;;
       --token-file=*) token_file=${option#*=} ;;
+      --context=*) context=${option#*=} ;;
       --cacert=*) cacert=${option#*=} ;;
     esac
     option=''
@@ -77,6 +78,8 @@ _dockermod_names() {
 _dockermod_get() {
   local url=${node:-${DOCKERMOD_NODE-}} socket=/run/dockermod/docker.sock resource=$1
   local token=${DOCKERMOD_TOKEN-} file=${token_file:-${DOCKERMOD_TOKEN_FILE-}}
+  # curl cannot use a context, and the names of another cluster would mislead
+  [ -z "$context" ] || return 0
   if [ -n "$file" ] && { [ -n "$token_file" ] || [ -z "$token" ]; }; then
     token=$(grep -v -e '^#' -e '^ *$' "$file" 2>/dev/null | head -n 1)
   fi

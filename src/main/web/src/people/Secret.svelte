@@ -11,7 +11,25 @@
 
   const secret = $derived(issued.token ?? '');
   const file = $derived(`${issued.project ?? issued.name}.token`);
-  const connect = $derived(`dockermod --node https://${location.hostname}:2376 --token-file ${file} context cluster\ndocker context use cluster`);
+  const address = `https://${location.hostname}:2376`;
+  let context = $state('cluster');
+  const connect = $derived(
+    [
+      `sed 's/^/Authorization: Bearer /' ${file} | curl -f --cacert ca.pem -H @- -O ${address}/cluster/command/dockermod`,
+      'chmod +x dockermod',
+      `./dockermod --node ${address} --token-file ${file} context ${context} --docker-config ~/.docker`,
+      `docker context use ${context}`,
+    ].join('\n'),
+  );
+
+  // with one name for all, the context of a second cluster would replace the first
+  fetch('/cluster/authority').then(
+    ({ headers }) => {
+      const name = headers.get('X-DockerMod-Cluster') ?? '';
+      context = name.length < 2 || name === 'default' || name === 'deblox' ? location.hostname.replace(/[^\w.-]/g, '') : name;
+    },
+    () => {},
+  );
 </script>
 
 <Warning text="Copy the token now. The cluster does not store it." />
@@ -23,7 +41,10 @@
 <p class="soft">It signs in at {location.origin}/ui/ until {exact(issued.expires)}.</p>
 
 {#if !issued.project}
-  <p>To connect <code>docker</code>, its holder saves the file and runs:</p>
+  <p>
+    Give its holder the file, and the output of <code>dockermod authority</code> as <code>ca.pem</code>. These lines get the <code>dockermod</code> command, which
+    needs Java 25, and connect it and <code>docker</code>:
+  </p>
   <pre class="panel">{connect}</pre>
   <div><button type="button" onclick={() => copy(connect)}><Copy /> Copy the commands</button></div>
 {/if}
@@ -32,6 +53,7 @@
   pre {
     padding: var(--space-2) var(--space-3);
     white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
 
   textarea {

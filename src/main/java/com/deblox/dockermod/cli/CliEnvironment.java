@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.util.Map;
 
 import com.deblox.dockermod.base.docker.FileIdentity;
+import com.deblox.dockermod.cli.connection.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 
 	public static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-	private static final Path SOCKET = Path.of("/run/dockermod/docker.sock");
+	private static final Path SOCKET = Path.of(NodeAddress.SOCKET);
 
 	public static CliEnvironment ofProcess() {
 		return new CliEnvironment(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out),
@@ -64,6 +65,17 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 	public @Nullable String variable(String name) {
 		String value = this.env.get(name);
 		return (value != null && !value.isEmpty()) ? value : null;
+	}
+
+	/** Reads a path of this machine. */
+	public Path path(String text) {
+		return this.socket.getFileSystem().getPath(text);
+	}
+
+	/** The user's home folder, as the docker command finds it. */
+	public @Nullable Path home() {
+		String home = variable(this.socket.getFileSystem().getSeparator().equals("/") ? "HOME" : "USERPROFILE");
+		return (home != null) ? path(home) : null;
 	}
 
 	/** Finds a program in {@code PATH}. */

@@ -8,6 +8,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.settings.ProgramVersion;
+import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.connection.NodeOptions;
@@ -40,7 +41,7 @@ public final class DockerModCommand implements Runnable {
 
 	private static final List<String> FLAGS = List.of("--help", "-h", "--version", "-V");
 
-	private static final List<String> VALUE_OPTIONS = List.of("--node", "--token-file", "--cacert");
+	private static final List<String> VALUE_OPTIONS = List.of("--node", "--context", "--token-file", "--cacert");
 
 	private final CliEnvironment environment;
 
@@ -52,6 +53,9 @@ public final class DockerModCommand implements Runnable {
 	public NodeOptions options = new NodeOptions();
 
 	private @Nullable NodeClient client;
+
+	/** Whether the command changes a cluster that it has not named yet. */
+	private boolean owesNotice;
 
 	public DockerModCommand(CliEnvironment environment) {
 		this.environment = environment;
@@ -97,6 +101,11 @@ public final class DockerModCommand implements Runnable {
 		line.setErr(new PrintWriter(this.environment.err(), true, StandardCharsets.UTF_8));
 		line.setExecutionExceptionHandler((ex, command, result) -> reportFailure(ex));
 		line.setParameterExceptionHandler((ex, all) -> reportWrongUsage(ex));
+		line.setExecutionStrategy((parsed) -> {
+			this.owesNotice = ClusterNotice.isChange(parsed);
+			return new CommandLine.RunLast().execute(parsed);
+		});
+		line.registerConverter(Path.class, this.environment::path);
 		line.setCaseInsensitiveEnumValuesAllowed(true);
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
@@ -207,15 +216,22 @@ public final class DockerModCommand implements Runnable {
 		return this.err;
 	}
 
-	/** The client of the chosen node. It is closed when the command ends. */
+	/**
+	 * The client of the chosen node. It is closed when the command ends. In a command
+	 * that changes the cluster, the first call names that cluster.
+	 */
 	public NodeClient node() {
 		NodeClient client = this.client;
 		if (client == null) {
 			NodeAddress address = this.options.address(this.environment);
 			String token = this.options.token(this.environment);
-			client = new NodeClient(address, address.dialer(this.options.cacert(this.environment), token), token,
+			client = new NodeClient(address, this.options.dialer(this.environment, token), token,
 					this.options.closedSocket(this.environment));
 			this.client = client;
+		}
+		if (this.owesNotice) {
+			new ClusterNotice(this).print(client);
+			this.owesNotice = false;
 		}
 		return client;
 	}

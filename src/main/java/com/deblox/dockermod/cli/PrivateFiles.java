@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -44,7 +45,7 @@ public final class PrivateFiles {
 		Path real = Files.exists(file) ? file.toRealPath() : file;
 		Path temporary = temporary(real, text);
 		try {
-			if (Files.exists(real) && !Files.getOwner(real).equals(Files.getOwner(temporary))) {
+			if (isPosix(real) && Files.exists(real) && !Files.getOwner(real).equals(Files.getOwner(temporary))) {
 				Files.setOwner(temporary, Files.getOwner(real));
 			}
 			Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -54,10 +55,32 @@ public final class PrivateFiles {
 		}
 	}
 
+	/** Creates the missing folders of a path, which only their owner can open. */
+	public static void createFolders(Path folder) throws IOException {
+		Files.createDirectories(folder, attributes(folder, "rwx------"));
+	}
+
+	/** The attributes of a new file that only its owner can read. */
+	public static FileAttribute<?>[] ownerOnly(Path file) {
+		return attributes(file, OWNER_ONLY);
+	}
+
+	/** On Windows, a file inherits the rights of its folder, as docker's keys do. */
+	private static FileAttribute<?>[] attributes(Path path, String permissions) {
+		return isPosix(path)
+				? new FileAttribute<?>[] {
+						PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)) }
+				: new FileAttribute<?>[0];
+	}
+
+	private static boolean isPosix(Path path) {
+		return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+	}
+
 	/** Writes a private file beside another one. Its content is on the disk. */
 	private static Path temporary(Path file, String text) throws IOException {
 		Path temporary = Files.createTempFile(file.toAbsolutePath().getParent(), "." + file.getFileName(), "",
-				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+				ownerOnly(file));
 		try {
 			Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
 			return temporary;

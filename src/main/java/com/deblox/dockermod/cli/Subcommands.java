@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.cli.access.AuditCommand;
 import com.deblox.dockermod.cli.access.CertificateAuthorityCommand;
 import com.deblox.dockermod.cli.access.ContextCommand;
+import com.deblox.dockermod.cli.access.DownloadCommand;
 import com.deblox.dockermod.cli.access.LimitsCommand;
 import com.deblox.dockermod.cli.access.LoginCommand;
 import com.deblox.dockermod.cli.access.LogoutCommand;
@@ -76,6 +77,7 @@ final class Subcommands {
 					new Entry("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new))),
 			new Group("Access",
 					List.of(new Entry("context", "Connect the docker command to the cluster", ContextCommand::new),
+							new Entry("download", "Get this command for a laptop or a CI job", DownloadCommand::new),
 							new Entry("login", "Sign in with your company's provider", LoginCommand::new),
 							new Entry("logout", "Sign out", LogoutCommand::new),
 							new Entry("token", "Issue, list, revoke and renew tokens", TokenCommand::new),

@@ -14,11 +14,20 @@ import java.util.Map;
  * Runs a command, and holds its result.
  *
  * @param out standard output
- * @param err standard error
+ * @param err standard error, without the first line of a change, which names the cluster
  */
 public record CommandResult(int status, String out, String err) {
 
 	public static final Instant NOW = Instant.parse("2026-11-28T03:10:00Z");
+
+	public CommandResult {
+		err = withoutCluster(err);
+	}
+
+	/** {@code ContextsTests} and {@code ClusterNoticeTests} check that line. */
+	public static String withoutCluster(String err) {
+		return err.replaceFirst("^Cluster: .* at .*\n", "");
+	}
 
 	/** Runs a command that asks this node. */
 	public static CommandResult at(FakeNode node, String... args) {

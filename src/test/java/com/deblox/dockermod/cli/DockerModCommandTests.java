@@ -239,7 +239,8 @@ class DockerModCommandTests {
 	void runWhenNodeAddressIsInvalidFails(String address) {
 		CommandResult result = CommandResult.at(this.node, "nodes", "--node", address);
 		assertThat(result.status()).isEqualTo(2);
-		assertThat(result.err()).contains("'" + address + "'", "http://host:8080, https://host:2376 or unix:///path");
+		assertThat(result.err()).contains("'" + address + "'",
+				"http://host:8080, https://host:2376, ssh://user@host or unix:///path");
 	}
 
 	@Test

@@ -13,13 +13,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import com.deblox.dockermod.base.formats.IntendedCluster;
+import com.deblox.dockermod.server.security.CertificateAuthority;
+import com.deblox.dockermod.server.security.Pem;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * An HTTP server on loopback that returns prepared responses, and records requests.
  */
 public final class FakeNode implements AutoCloseable {
+
+	private static final String AUTHORITY = "/cluster/authority";
+
+	/** The derivation of a key is slow on purpose. */
+	private static final Map<String, String> AUTHORITIES = new ConcurrentHashMap<>();
 
 	public final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -60,6 +69,16 @@ public final class FakeNode implements AutoCloseable {
 		return json("/openapi", "{\"paths\": {" + paths + "}}");
 	}
 
+	/** Gives the cluster a name, and a CA that derives from a secret. */
+	public FakeNode cluster(String name, String secret) {
+		String pem = AUTHORITIES.computeIfAbsent(secret,
+				(key) -> Pem.of(List.of(CertificateAuthority.forSites(key).certificate())));
+		return on(AUTHORITY, (exchange) -> {
+			exchange.getResponseHeaders().set(IntendedCluster.HEADER, name);
+			answer(exchange, 200, JsonNodeFactory.instance.objectNode().put("authority", pem).toString());
+		});
+	}
+
 	public FakeNode on(String path, Handler handler) {
 		this.handlers.put(path, handler);
 		return this;
@@ -74,8 +93,12 @@ public final class FakeNode implements AutoCloseable {
 	}
 
 	private void handle(HttpExchange exchange) throws IOException {
-		this.requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-		this.headers.add(Map.copyOf(exchange.getRequestHeaders()));
+		// each change first asks for the name of the cluster, which only some tests
+		// prepare
+		if (!exchange.getRequestURI().getPath().equals(AUTHORITY) || this.handlers.containsKey(AUTHORITY)) {
+			this.requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+			this.headers.add(Map.copyOf(exchange.getRequestHeaders()));
+		}
 		Handler handler = this.handlers.getOrDefault(exchange.getRequestURI().getPath(),
 				(other) -> answer(other, 404, "{\"error\": \"Nothing is here\", \"statusCode\": 404}"));
 		try (exchange) {

@@ -5,11 +5,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.cli.access.Login;
 import com.deblox.dockermod.cli.access.LoginFile;
 import com.deblox.dockermod.cli.nodes.ClusterSettings;
 import com.deblox.dockermod.cli.nodes.Invitation;
@@ -38,8 +41,10 @@ class ReleasedCommandTests {
 	@Test
 	void loginFileKeepsItsPlaceAndFormat(@TempDir Path home) throws IOException {
 		LoginFile file = new LoginFile(environment(home));
+		AtomicReference<List<Login>> all = new AtomicReference<>(List.of());
 		Released.assertFile("login", Files.createDirectory(home.resolve(".dockermod")).resolve("login.json"),
-				() -> Objects.requireNonNull(file.read()), file::write);
+				() -> all.updateAndGet((former) -> file.all()).getFirst(),
+				(latest) -> file.store(Objects.requireNonNull(all.get())));
 	}
 
 	@Test

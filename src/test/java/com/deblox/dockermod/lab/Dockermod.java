@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cli.CommandResult;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -17,13 +18,17 @@ import tools.jackson.databind.JsonNode;
  *
  * @param status its exit status
  * @param out standard output
- * @param err standard error
+ * @param err standard error, without the first line of a change, which names the cluster
  */
 public record Dockermod(int status, String out, String err) {
 
 	private static final String LAUNCHER = Path.of("script", "dockermod").toAbsolutePath().toString();
 
 	private static final long LONGEST_SECONDS = 180;
+
+	public Dockermod {
+		err = CommandResult.withoutCluster(err);
+	}
 
 	/** Runs the command against a node, as a user would. */
 	public static Dockermod run(LabNode node, String... words) {

@@ -38,7 +38,7 @@ public final class FileIdentity {
 			}
 			return null;
 		}
-		catch (IOException | UnsupportedOperationException ex) {
+		catch (IOException | UnsupportedOperationException | IllegalArgumentException ex) {
 			return null;
 		}
 	}

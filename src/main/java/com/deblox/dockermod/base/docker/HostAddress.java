@@ -22,6 +22,11 @@ public record HostAddress(String networkInterface, String address) {
 	/** The remedy for a node whose address has changed, as the end of a sentence. */
 	public static final String CHANGE = "run 'dockermod cluster address --interface NAME'";
 
+	/** The networks of RFC 6890 that a host can have. */
+	private static final List<String> NOT_PUBLIC = List.of("10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8",
+			"169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.168.0.0/16", "198.18.0.0/15",
+			"198.51.100.0/24", "203.0.113.0/24", "240.0.0.0/4");
+
 	private static final Pattern NETWORK = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})/(\\d|[12]\\d|3[0-2])");
 
 	/**
@@ -116,6 +121,11 @@ public record HostAddress(String networkInterface, String address) {
 
 	public boolean isLoopback() {
 		return this.address.startsWith("127.");
+	}
+
+	/** Whether the internet routes this address. */
+	public boolean isPublic() {
+		return NOT_PUBLIC.stream().noneMatch(this::matches);
 	}
 
 	public boolean isBridge() {

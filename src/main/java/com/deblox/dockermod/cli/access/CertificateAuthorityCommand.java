@@ -35,14 +35,13 @@ public final class CertificateAuthorityCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		NodeAddress address = this.parent.options.address(this.parent.environment());
-		String token = address.isUnix() ? null : this.parent.options.token(this.parent.environment());
-		try (NodeClient node = new NodeClient(address,
-				address.dialer(this.parent.options.cacert(this.parent.environment()), token), null,
-				this.parent.options.closedSocket(this.parent.environment()))) {
+		String token = address.isSocket() ? null : this.parent.options.token(this.parent.environment());
+		try (NodeClient node = new NodeClient(address, this.parent.options.dialer(this.parent.environment(), token),
+				null, this.parent.options.closedSocket(this.parent.environment()))) {
 			List<X509Certificate> authorities = ClusterTrust.authoritiesIn(ask(node), token, address);
 			this.parent.out().printNow(Pem.of(authorities).strip());
 		}
-		if (!address.isLocal() && !address.isTls() && (token == null || SignedTokens.authorityIn(token) == null)) {
+		if (address.isExposed() && (token == null || SignedTokens.authorityIn(token) == null)) {
 			this.parent.err()
 				.printNow("This certificate came in plain text, so the network can have changed it. To be sure, "
 						+ "run this command on a node's host, or with a personal token.");

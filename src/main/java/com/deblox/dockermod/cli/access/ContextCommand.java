@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -30,7 +31,7 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod context}: creates a docker context for the cluster.
  */
 @Command(name = "context",
-		description = "Creates a docker context for the node, so that 'docker --context NAME' works on the whole cluster. "
+		description = "Creates a docker context for the node, so that 'docker --context NAME' and 'dockermod --context NAME' work on the whole cluster. "
 				+ "With a token, the context gets its own folder. With a personal token, it uses TLS and a client "
 				+ "certificate. Otherwise, the config.json there contains the token.",
 		footer = { "", "You can copy the folder to another machine. The kind of context depends on the token:",
@@ -83,8 +84,12 @@ public final class ContextCommand implements Callable<Integer> {
 	public Integer call() {
 		checkName(this.name);
 		NodeAddress address = this.parent.options.address(this.parent.environment());
-		return create(address.isUnix() ? null : this.parent.options.token(this.parent.environment()),
-				this.parent.out());
+		String token = address.isSocket() ? null : this.parent.options.token(this.parent.environment());
+		if (this.parent.options.keys(this.parent.environment(), token) != null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"A new context for " + address + " needs a token: name its file with --token-file");
+		}
+		return create(token, this.parent.out());
 	}
 
 	static void checkName(String name) {
@@ -143,6 +148,9 @@ public final class ContextCommand implements Callable<Integer> {
 			new DockerFolder(folder).writeToken(token);
 		}
 		create(program, docker, address);
+		if (token != null && folder != null) {
+			new DockerFolder(folder).keepToken(this.name, address, token);
+		}
 		out.print("The context " + this.name + " is the cluster, through the node at " + address + ":");
 		out.printNow("  " + String.join(" ", docker) + " --context " + this.name + " ps");
 		return ExitStatus.SUCCESS;
@@ -180,14 +188,13 @@ public final class ContextCommand implements Callable<Integer> {
 	}
 
 	private Path home() {
-		String home = this.parent.environment().variable("HOME");
-		return Path.of((home != null) ? home : ".");
+		return Objects.requireNonNullElse(this.parent.environment().home(), Path.of("."));
 	}
 
 	private List<String> command(List<String> docker, String verb, NodeAddress address) {
 		Path cacert = this.parent.options.cacert(this.parent.environment());
-		String endpoint = address.isUnix() ? address.toString()
-				: "tcp://" + address.hostAndPort() + ((cacert != null) ? ",ca=" + cacert.toAbsolutePath() : "");
+		String endpoint = address.dockerHost()
+				+ ((cacert != null && !address.isSocket()) ? ",ca=" + cacert.toAbsolutePath() : "");
 		List<String> command = new ArrayList<>(docker);
 		command.addAll(List.of("context", verb, this.name, "--docker", "host=" + endpoint));
 		return command;

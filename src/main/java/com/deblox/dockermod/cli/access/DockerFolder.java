@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -16,6 +15,7 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
+import com.deblox.dockermod.cli.connection.DockerContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -24,6 +24,7 @@ import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.PersonalCertificates;
 import com.deblox.dockermod.server.security.SignedToken;
 import com.deblox.dockermod.server.security.SignedTokens;
+import com.deblox.dockermod.server.security.TokenText;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.core.JacksonException;
@@ -40,6 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record DockerFolder(Path path) {
 
 	private static final String HEADERS = "HttpHeaders";
+
+	private static final String TOKEN_FILE = "dockermod-token.json";
 
 	private static final String CURRENT = "currentContext";
 
@@ -101,6 +104,45 @@ public record DockerFolder(Path path) {
 		}
 	}
 
+	/**
+	 * Keeps a token with its context, because the next context replaces the one in
+	 * {@code config.json}.
+	 */
+	void keepToken(String context, NodeAddress node, String token) {
+		try {
+			write(store("meta", context).resolve(TOKEN_FILE),
+					JsonNodeFactory.instance.objectNode().put(node.dockerHost(), token).toString());
+		}
+		catch (IOException ex) {
+			throw failure("The token could not be written to " + this.path, ex);
+		}
+	}
+
+	/** Returns {@code null} if this folder has no such context. */
+	public @Nullable DockerContext context(String name) {
+		Path meta = store("meta", name);
+		try {
+			String host = read(meta.resolve("meta.json")).at("/Endpoints/docker/Host").asString("");
+			return host.isEmpty() ? null
+					: DockerContext.of(name, host, Files.isDirectory(certificates(name)) ? certificates(name) : null,
+							read(meta.resolve(TOKEN_FILE)).path(host).asString(token()));
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The context " + name + " in " + this.path
+					+ " cannot be read (" + ex.getMessage() + "): create it again", ex);
+		}
+	}
+
+	/** The token that the docker command sends, or an empty string. */
+	public String token() {
+		return config().path(HEADERS)
+			.propertyStream()
+			.filter((header) -> header.getKey().equalsIgnoreCase(AUTHORIZATION))
+			.map((header) -> TokenText.bare(header.getValue().asString("")))
+			.findFirst()
+			.orElse("");
+	}
+
 	/** Fails if the folder cannot be written, or its {@code config.json} is damaged. */
 	void checkUsable() {
 		DryRun.checkCreatable(this.path);
@@ -113,7 +155,7 @@ public record DockerFolder(Path path) {
 	}
 
 	/** The context that the docker command uses, or an empty string for its default. */
-	String currentContext() {
+	public String currentContext() {
 		return change((config) -> config.path(CURRENT).asString(""));
 	}
 
@@ -121,9 +163,8 @@ public record DockerFolder(Path path) {
 		change((config) -> context.isEmpty() ? config.without(CURRENT) : config.put(CURRENT, context));
 	}
 
-	/** Returns whether the folder had this token. */
-	boolean removeToken(String token) {
-		return change((config) -> config.path(HEADERS) instanceof ObjectNode headers
+	void removeToken(String token) {
+		change((config) -> config.path(HEADERS) instanceof ObjectNode headers
 				&& headers.path(AUTHORIZATION).asString("").equals("Bearer " + token)
 				&& headers.remove(AUTHORIZATION) != null);
 	}
@@ -188,10 +229,7 @@ public record DockerFolder(Path path) {
 	private static String description(String context, NodeAddress node) {
 		ObjectNode meta = JsonNodeFactory.instance.objectNode().put("Name", context);
 		meta.putObject("Metadata").put("Description", "DockerMod");
-		meta.putObject("Endpoints")
-			.putObject("docker")
-			.put("Host", "tcp://" + node.hostAndPort())
-			.put("SkipTLSVerify", false);
+		meta.putObject("Endpoints").putObject("docker").put("Host", node.dockerHost()).put("SkipTLSVerify", false);
 		return meta.toString();
 	}
 
@@ -209,8 +247,7 @@ public record DockerFolder(Path path) {
 	}
 
 	private static void write(Path file, String text) throws IOException {
-		Files.createDirectories(file.toAbsolutePath().getParent(),
-				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+		PrivateFiles.createFolders(file.toAbsolutePath().resolveSibling(""));
 		PrivateFiles.replace(file, text);
 	}
 

@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.server.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -38,12 +40,13 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 				now.plus(life.dividedBy(4)), now.plus(life));
 	}
 
-	static Login parse(JsonNode json) {
+	static Login parse(JsonNode json, CliEnvironment environment) {
 		String cacert = json.path("cacert").asString("");
 		Target target = new Target(NodeAddress.parse(json.path("node").asString(""), "node"),
 				NodeAddress.parse(json.path("address").asString(""), "address"),
-				cacert.isEmpty() ? null : Path.of(cacert), Path.of(json.path("dockerConfig").asString("")),
-				json.path("formerContext").asString(""));
+				cacert.isEmpty() ? null : environment.path(cacert),
+				environment.path(json.path("dockerConfig").asString("")), json.path("formerContext").asString(""),
+				json.path("context").asString(LoginContext.NAME));
 		return new Login(target, json.path("token").asString(""), json.path("renewal").asString(""),
 				Instant.parse(json.path("renewAfter").asString("")), Instant.parse(json.path("expires").asString("")));
 	}
@@ -55,6 +58,7 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 			.put("cacert", Objects.toString(this.target.cacert(), ""))
 			.put("dockerConfig", this.target.dockerConfig().toString())
 			.put("formerContext", this.target.formerContext())
+			.put("context", this.target.context())
 			.put("token", this.token)
 			.put("renewal", this.renewal)
 			.put("renewAfter", this.renewAfter.toString())
@@ -64,8 +68,28 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 	/** Whether the address is that of this sign-in. No other node gets the token. */
 	public boolean isAt(NodeAddress address) {
 		return Stream.of(this.target.node(), this.target.address())
-			.anyMatch((own) -> !address.isUnix() && address.isTls() == own.isTls()
+			.anyMatch((own) -> !address.isSocket() && address.isTls() == own.isTls()
 					&& address.hostAndPort().equalsIgnoreCase(own.hostAndPort()));
+	}
+
+	/** Whether a token comes from the cluster of this sign-in. */
+	boolean sharesCluster(String token) {
+		String authority = SignedTokens.authorityIn(token);
+		return authority != null && authority.equals(SignedTokens.authorityIn(this.token));
+	}
+
+	/** A logout must not return docker to the context of a sign-in that has ended. */
+	Login without(Target ended) {
+		Target own = this.target;
+		String former = ended.formerContext().equals(own.context()) ? "" : ended.formerContext();
+		return !own.formerContext().equals(ended.context()) ? this
+				: new Login(
+						new Target(own.node(), own.address(), own.cacert(), own.dockerConfig(), former, own.context()),
+						this.token, this.renewal, this.renewAfter, this.expires);
+	}
+
+	boolean hasContextOf(Login other) {
+		return this.target.context().equals(other.target.context());
 	}
 
 	Login retryAfter(Instant time) {
@@ -100,9 +124,10 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 	 * @param dockerConfig the configuration folder of the docker command
 	 * @param formerContext the context that the docker command used before, or an empty
 	 * string
+	 * @param context the name of its docker context
 	 */
 	public record Target(NodeAddress node, NodeAddress address, @Nullable Path cacert, Path dockerConfig,
-			String formerContext) {
+			String formerContext, String context) {
 	}
 
 }

@@ -31,7 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * context.
  */
 @Command(name = "login", description = "Signs you in with your company's provider, and sets up the docker command. "
-		+ "Later commands ask this node, and renew the sign-in themselves. If you are signed in, it only renews.")
+		+ "Later commands ask this node, and renew the sign-in themselves. If you are signed in, it only renews. "
+		+ "Each cluster keeps its own sign-in, and --context gives its docker context a name.")
 public final class LoginCommand implements Callable<Integer> {
 
 	/** A node forgets an unfinished sign-in after this time. */
@@ -62,14 +63,20 @@ public final class LoginCommand implements Callable<Integer> {
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
 
+	private @Nullable String context;
+
 	@Override
 	public Integer call() {
 		CliEnvironment environment = this.parent.environment();
 		LoginFile file = new LoginFile(environment);
+		this.context = this.parent.options.contextToWrite(environment, false);
+		if (this.context != null) {
+			ContextCommand.checkName(this.context);
+		}
 		NodeAddress node = this.parent.options.namedAddress(environment);
-		if (node.isUnix()) {
+		if (node.isSocket()) {
 			throw new CommandException(ExitStatus.USAGE, "You are an administrator at " + node
-					+ " without a sign-in: name a node with --node, as in http://host-a:8080");
+					+ " without a sign-in: name a node with --node, as in https://host-a:2376");
 		}
 		if (this.dryRun) {
 			preview(file, node);
@@ -83,7 +90,7 @@ public final class LoginCommand implements Callable<Integer> {
 			try (NodeClient client = (tls != null) ? tls.client(null)
 					: new NodeClient(node, node.dialer(cacert), null)) {
 				JsonNode answer = signIn(client);
-				file.locked(() -> keep(file, target(node, client.address(), cacert, file.read()), answer,
+				file.locked(() -> keep(file, target(node, client.address(), cacert, file, answer), answer,
 						!this.keepContext));
 			}
 		}
@@ -93,7 +100,7 @@ public final class LoginCommand implements Callable<Integer> {
 	private void preview(LoginFile file, NodeAddress node) {
 		CliEnvironment environment = this.parent.environment();
 		DryRun.checkCreatable(file.path().resolveSibling(""));
-		Login former = file.read();
+		Login former = former(file, node);
 		Path cacert = node.isTls() ? this.parent.options.cacert(environment) : null;
 		try (NodeClient client = new NodeClient(node, node.dialer(cacert), null);
 				LoopbackRedirect redirect = new LoopbackRedirect(this.port)) {
@@ -101,15 +108,15 @@ public final class LoginCommand implements Callable<Integer> {
 			begin(client, "browser", Map.of("redirect", redirect.address()));
 		}
 		this.parent.out()
-			.printNow(((former != null && former.isAt(node)) ? "You would renew your sign-in at "
-					: "You would sign in at ") + node + ", if the provider accepts you. That writes " + file.path()
-					+ " and the docker context " + LoginContext.NAME + ".");
+			.printNow(((former != null) ? "You would renew your sign-in at " : "You would sign in at ") + node
+					+ ", if the provider accepts you. That writes " + file.path() + " and the docker context "
+					+ contextName(file, node, "") + ".");
 	}
 
 	/** Returns whether the provider has renewed the sign-in without the user's help. */
 	private boolean renew(LoginFile file, NodeAddress node) {
-		Login former = file.read();
-		if (former == null || former.renewal().isEmpty() || !former.isAt(node)) {
+		Login former = former(file, node);
+		if (former == null || former.renewal().isEmpty()) {
 			return false;
 		}
 		JsonNode answer;
@@ -124,11 +131,31 @@ public final class LoginCommand implements Callable<Integer> {
 		return keep(file, former.target(), answer, false);
 	}
 
-	private Login.Target target(NodeAddress node, NodeAddress address, @Nullable Path cacert, @Nullable Login former) {
+	private @Nullable Login former(LoginFile file, NodeAddress node) {
+		return file.find(
+				(login) -> login.isAt(node) && (this.context == null || this.context.equals(login.target().context())));
+	}
+
+	/** A cluster keeps the name of its context, and a further one gets another. */
+	private String contextName(LoginFile file, NodeAddress node, String token) {
+		if (this.context != null) {
+			return this.context;
+		}
+		Login same = file.find((login) -> login.isAt(node) || login.sharesCluster(token));
+		if (same != null) {
+			return same.target().context();
+		}
+		return LoginContext.NAME + ((file.read() == null) ? "" : "-" + node.hostAndPort().replaceAll("[^\\w.]", "-"));
+	}
+
+	private Login.Target target(NodeAddress node, NodeAddress address, @Nullable Path cacert, LoginFile file,
+			JsonNode answer) {
 		Path folder = new LoginContext(this.parent.environment()).dockerConfig();
-		String context = new DockerFolder(folder).currentContext();
+		String current = new DockerFolder(folder).currentContext();
+		String name = contextName(file, node, answer.path("token").asString(""));
+		Login former = file.find((login) -> login.target().context().equals(name));
 		return new Login.Target(node, address, (cacert != null) ? cacert.toAbsolutePath() : null, folder,
-				!context.equals(LoginContext.NAME) ? context : (former != null) ? former.target().formerContext() : "");
+				!current.equals(name) ? current : (former != null) ? former.target().formerContext() : "", name);
 	}
 
 	private boolean keep(LoginFile file, Login.Target target, JsonNode answer, boolean use) {
@@ -147,7 +174,7 @@ public final class LoginCommand implements Callable<Integer> {
 	}
 
 	private JsonNode signIn(NodeClient client) {
-		if (!client.address().isTls() && !client.address().isLocal()) {
+		if (client.address().isExposed()) {
 			this.parent.err()
 				.printNow("This command reaches no port with TLS at " + client.address()
 						+ ", so your token will travel in plain text.");

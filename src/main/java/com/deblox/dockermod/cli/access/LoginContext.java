@@ -15,6 +15,7 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DockerContext;
 import com.deblox.dockermod.cli.connection.NodeOptions;
 
 /**
@@ -30,9 +31,7 @@ public record LoginContext(CliEnvironment environment) {
 	/** The folder that the docker command uses in this process. */
 	public Path dockerConfig() {
 		String folder = this.environment.variable("DOCKER_CONFIG");
-		// Windows has no HOME
-		String home = this.environment.variable(CliEnvironment.IS_WINDOWS ? "USERPROFILE" : "HOME");
-		return ((folder != null) ? Path.of(folder) : Path.of(String.valueOf(home), ".docker")).toAbsolutePath();
+		return this.environment.path((folder != null) ? folder : this.environment.home() + "/.docker").toAbsolutePath();
 	}
 
 	/** Writes the context, and returns whether it has a certificate. */
@@ -42,7 +41,7 @@ public record LoginContext(CliEnvironment environment) {
 				: TlsEndpoint.find(target.address(), target.cacert(), login.token(), (reason) -> {
 				});
 		if (endpoint != null) {
-			new DockerFolder(target.dockerConfig()).writeCertificate(NAME, endpoint, login.token());
+			new DockerFolder(target.dockerConfig()).writeCertificate(target.context(), endpoint, login.token());
 		}
 		else if (this.environment.program("docker") != null) {
 			writeWithToken(login);
@@ -57,28 +56,29 @@ public record LoginContext(CliEnvironment environment) {
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		CliEnvironment quiet = new CliEnvironment(variables, InputStream.nullInputStream(),
 				OutputStream.nullOutputStream(), err, false, this.environment.socket(), this.environment.clock());
-		if (new DockerModCommand(quiet).run("context", NAME) != ExitStatus.SUCCESS) {
+		if (new DockerModCommand(quiet).run("context", login.target().context()) != ExitStatus.SUCCESS) {
 			throw new CommandException(ExitStatus.FAILED, err.toString(StandardCharsets.UTF_8).strip());
 		}
 	}
 
 	/** Writes the context, and returns what the user needs to know about it. */
 	String begin(Login login, boolean use) {
+		String name = login.target().context();
 		if (!write(login)) {
 			return "This node issues no client certificates here. " + ((this.environment.program("docker") == null)
 					? "Install the docker command, and run 'dockermod login' again."
 					: "The docker command needs a folder of its own:\n  docker --config " + ownFolder().path()
-							+ " --context " + NAME + " ps");
+							+ " --context " + name + " ps");
 		}
 		DockerFolder folder = new DockerFolder(login.target().dockerConfig());
 		if (use) {
-			folder.use(NAME);
+			folder.use(name);
 		}
 		String stronger = Stream.of("DOCKER_HOST", "DOCKER_CONTEXT")
-			.filter((variable) -> !Objects.requireNonNullElse(this.environment.variable(variable), NAME).equals(NAME))
+			.filter((variable) -> !Objects.requireNonNullElse(this.environment.variable(variable), name).equals(name))
 			.collect(Collectors.joining(" "));
-		if (!folder.currentContext().equals(NAME)) {
-			return "The docker context " + NAME + " is the cluster: docker --context " + NAME + " ps";
+		if (!folder.currentContext().equals(name)) {
+			return "The docker context " + name + " is the cluster: docker --context " + name + " ps";
 		}
 		String former = login.target().formerContext();
 		return "The docker command works on the cluster" + (stronger.isEmpty() ? "" : " after 'unset " + stronger + "'")
@@ -87,17 +87,20 @@ public record LoginContext(CliEnvironment environment) {
 
 	/** Deletes the key, the certificate and the token. */
 	void end(Login login) {
+		String name = login.target().context();
 		DockerFolder folder = new DockerFolder(login.target().dockerConfig());
-		if (folder.currentContext().equals(NAME)) {
+		if (folder.currentContext().equals(name)) {
 			folder.use(login.target().formerContext());
 		}
-		folder.delete(NAME);
-		if (ownFolder().removeToken(login.token())) {
-			ownFolder().delete(NAME);
+		folder.delete(name);
+		DockerContext withToken = ownFolder().context(name);
+		if (withToken != null && login.token().equals(withToken.token())) {
+			ownFolder().delete(name);
 		}
+		ownFolder().removeToken(login.token());
 	}
 
-	private DockerFolder ownFolder() {
+	public DockerFolder ownFolder() {
 		return new DockerFolder(new LoginFile(this.environment).path().resolveSibling(""));
 	}
 

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -22,9 +24,12 @@ import com.deblox.dockermod.cli.PrivateFiles;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The file {@code ~/.dockermod/login.json}, which only the user can read.
+ * The file {@code ~/.dockermod/login.json}, which only the user can read. It has the
+ * latest sign-in, and those at other clusters below {@code others}.
  */
 public final class LoginFile {
 
@@ -33,11 +38,14 @@ public final class LoginFile {
 
 	private static final Duration PAUSE = Duration.ofMillis(50);
 
+	private final CliEnvironment environment;
+
 	private final @Nullable Path file;
 
 	public LoginFile(CliEnvironment environment) {
-		String home = environment.variable("HOME");
-		this.file = (home != null) ? Path.of(home, ".dockermod", "login.json") : null;
+		this.environment = environment;
+		Path home = environment.home();
+		this.file = (home != null) ? home.resolve(".dockermod", "login.json") : null;
 	}
 
 	Path path() {
@@ -48,11 +56,24 @@ public final class LoginFile {
 		return this.file;
 	}
 
-	/** Returns {@code null} if nobody has signed in. */
+	/** Returns the latest sign-in, or {@code null} if nobody has signed in. */
 	public @Nullable Login read() {
+		return find((login) -> true);
+	}
+
+	public @Nullable Login find(Predicate<Login> wanted) {
+		return all().stream().filter(wanted).findFirst().orElse(null);
+	}
+
+	public List<Login> all() {
+		if (this.file == null || !Files.exists(this.file)) {
+			return List.of();
+		}
 		try {
-			return (this.file != null && Files.exists(this.file))
-					? Login.parse(CliJson.read(Files.readAllBytes(this.file))) : null;
+			JsonNode json = CliJson.read(Files.readAllBytes(this.file));
+			return Stream.concat(Stream.of(json), json.path("others").valueStream())
+				.map((each) -> Login.parse(each, this.environment))
+				.toList();
 		}
 		catch (IOException | JacksonException | DateTimeException | InvalidPathException | CommandException ex) {
 			throw new CommandException(ExitStatus.FAILED,
@@ -60,18 +81,32 @@ public final class LoginFile {
 		}
 	}
 
-	public void write(Login login) {
-		try {
-			PrivateFiles.replace(path(), CliJson.pretty(login.json()) + "\n");
-		}
-		catch (IOException ex) {
-			throw unwritable(ex);
-		}
+	/** Stores a sign-in as the latest one. */
+	void write(Login login) {
+		store(Stream.concat(Stream.of(login), all().stream().filter((each) -> !each.hasContextOf(login))).toList());
 	}
 
-	void delete() {
+	/** Stores a renewal, which must not change the cluster of later commands. */
+	void update(Login login) {
+		store(all().stream().map((each) -> each.hasContextOf(login) ? login : each).toList());
+	}
+
+	void delete(Login login) {
+		store(all().stream()
+			.filter((each) -> !each.hasContextOf(login))
+			.map((each) -> each.without(login.target()))
+			.toList());
+	}
+
+	public void store(List<Login> logins) {
 		try {
-			Files.deleteIfExists(path());
+			if (logins.isEmpty()) {
+				Files.deleteIfExists(path());
+				return;
+			}
+			ObjectNode json = logins.getFirst().json();
+			logins.stream().skip(1).forEach((other) -> json.withArrayProperty("others").add(other.json()));
+			PrivateFiles.replace(path(), CliJson.pretty(json) + "\n");
 		}
 		catch (IOException ex) {
 			throw unwritable(ex);
@@ -84,12 +119,10 @@ public final class LoginFile {
 	 */
 	<T extends @Nullable Object> T locked(Supplier<T> change) {
 		try {
-			Files.createDirectories(path().resolveSibling(""),
-					PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+			PrivateFiles.createFolders(path().resolveSibling(""));
 			// the lock ends with its channel
 			try (FileChannel channel = FileChannel.open(path().resolveSibling("login.lock"),
-					Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-					PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+					Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), PrivateFiles.ownerOnly(path()))) {
 				Deadline deadline = Deadline.in(LOCK_TIME);
 				while (!tryLock(channel)) {
 					if (deadline.isExpired()) {

@@ -36,7 +36,7 @@ public final class LoginRenewal {
 			return stored;
 		}
 		return this.file.locked(() -> {
-			Login login = this.file.read();
+			Login login = this.file.find(stored::hasContextOf);
 			// another command may have renewed it, signed out, or signed in elsewhere
 			return (login == null || !login.target().equals(stored.target())) ? stored
 					: isDue(login) ? renewOrGoOn(login) : login;
@@ -69,7 +69,7 @@ public final class LoginRenewal {
 			}
 			return retryLater(login, "Your sign-in ends at " + end + ", and cannot be renewed now. " + reason);
 		}
-		this.file.write(renewed);
+		this.file.update(renewed);
 		try {
 			new LoginContext(this.environment).write(renewed);
 			return renewed;
@@ -80,7 +80,7 @@ public final class LoginRenewal {
 	}
 
 	private Login retryLater(Login login, String warning) {
-		this.file.write(login.retryAfter(now().plus(RETRY)));
+		this.file.update(login.retryAfter(now().plus(RETRY)));
 		this.err.printNow(warning);
 		return login;
 	}

@@ -138,17 +138,17 @@ public final class TokenCommand implements Runnable {
 		return ExitStatus.SUCCESS;
 	}
 
-	@Command(
-			description = "Gets a new token for your renewable one, and writes it into the token's file. If the token "
-					+ "comes from " + NodeOptions.TOKEN + ", this command prints the new one.",
+	@Command(description = "Gets a new token for your renewable one, and writes it into the token's file. If the token "
+			+ "comes from " + NodeOptions.TOKEN
+			+ ", this command prints the new one. With --context, it also renews that docker context, as 'dockermod context' does.",
 			footer = { "", "Renew the token before it expires, for example each day. The new token is valid for as "
 					+ "long as the old one was. The command replaces the file in one step, and only its owner can "
 					+ "read it." })
-	int renew(@Option(names = "--context", paramLabel = "NAME",
-			description = "Also renew this docker context, as 'dockermod context' does") @Nullable String context,
+	int renew(
 			@Option(names = "--docker-config", paramLabel = "FOLDER",
 					description = "The folder of that context (default: ~/.dockermod)") @Nullable Path folder,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		String context = this.parent.options.contextToWrite(this.parent.environment(), folder != null);
 		if (context != null) {
 			ContextCommand.checkName(context);
 		}
@@ -156,7 +156,7 @@ public final class TokenCommand implements Runnable {
 			throw new CommandException(ExitStatus.USAGE, "--docker-config needs a context: name it with --context");
 		}
 		String old = this.parent.options.token(this.parent.environment());
-		if (old == null || this.parent.node().address().isUnix()) {
+		if (old == null || this.parent.options.address(this.parent.environment()).isSocket()) {
 			throw new CommandException(ExitStatus.USAGE, "A renewal needs the token, and a node's port: use "
 					+ "--token-file FILE and --node https://host:2376");
 		}

@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -25,6 +28,7 @@ import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.pem.PemContent;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -81,10 +85,30 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
 		return found;
 	}
 
-	private static SSLContext context(TrustManager manager) {
+	/**
+	 * Reads a folder as docker reads {@code DOCKER_CERT_PATH}, with a client certificate.
+	 */
+	static SSLContext ofClient(Path folder, @Nullable Path cacert) {
+		try {
+			KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+			store.load(null, null);
+			store.setKeyEntry("client", PemContent.load(folder.resolve("key.pem")).getPrivateKey(), new char[0],
+					PemContent.load(folder.resolve("cert.pem")).getCertificates().toArray(Certificate[]::new));
+			KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+			keys.init(store, new char[0]);
+			return context(manager((cacert != null) ? PemContent.load(cacert).getCertificates() : null),
+					keys.getKeyManagers());
+		}
+		catch (IOException | GeneralSecurityException | IllegalStateException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The certificates in " + folder + " cannot be read ("
+					+ ex.getMessage() + "): create the context again", ex);
+		}
+	}
+
+	private static SSLContext context(TrustManager manager, KeyManager... keys) {
 		try {
 			SSLContext context = SSLContext.getInstance("TLS");
-			context.init(null, new TrustManager[] { manager }, null);
+			context.init(keys, new TrustManager[] { manager }, null);
 			return context;
 		}
 		catch (GeneralSecurityException ex) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import javax.net.ssl.SSLContext;
 
 import com.deblox.dockermod.base.docker.Dialer;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.server.security.SignedTokens;
@@ -21,9 +22,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The address of a node's HTTP API.
  *
- * @param uri {@code http://host:port}, {@code https://host:port} or {@code unix:///path}
+ * @param uri {@code http://host:port}, {@code https://host:port}, {@code unix:///path} or
+ * {@code ssh://user@host:port/path}
  */
 public record NodeAddress(URI uri) {
+
+	/** The default path of a node's unix socket. */
+	public static final String SOCKET = "/run/dockermod/docker.sock";
 
 	private static final int DEFAULT_PORT = 8080;
 
@@ -40,15 +45,15 @@ public record NodeAddress(URI uri) {
 			boolean unix = "unix".equals(uri.getScheme()) && uri.getPath() != null && uri.getPath().startsWith("/");
 			boolean http = ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme())) && uri.getHost() != null
 					&& uri.getUserInfo() == null && (uri.getRawPath().isEmpty() || uri.getRawPath().equals("/"));
-			if (unix || http) {
+			if (unix || http || SshConnection.isAddress(uri)) {
 				return new NodeAddress(uri);
 			}
 		}
 		catch (URISyntaxException ex) {
 			// reported below
 		}
-		throw new CommandException(ExitStatus.USAGE,
-				option + " is '" + text + "': use http://host:8080, https://host:2376 or unix:///path");
+		throw new CommandException(ExitStatus.USAGE, option + " is '" + text
+				+ "': use http://host:8080, https://host:2376, ssh://user@host or unix:///path");
 	}
 
 	public static NodeAddress unix(Path socket) {
@@ -59,19 +64,41 @@ public record NodeAddress(URI uri) {
 		return "unix".equals(this.uri.getScheme());
 	}
 
+	public boolean isSsh() {
+		return "ssh".equals(this.uri.getScheme());
+	}
+
+	/** Whether requests arrive at the node's unix socket, which needs no token. */
+	public boolean isSocket() {
+		return isUnix() || isSsh();
+	}
+
+	/** Whether the network can read and change the requests. */
+	public boolean isExposed() {
+		return !isSocket() && !isTls() && !isLocal();
+	}
+
+	/** This address as the docker command writes it. */
+	public String dockerHost() {
+		if (isSsh()) {
+			return "ssh://" + this.uri.getRawAuthority() + SshConnection.socket(this.uri);
+		}
+		return isUnix() ? toString() : "tcp://" + hostAndPort();
+	}
+
 	public boolean isTls() {
 		return "https".equals(this.uri.getScheme());
 	}
 
 	/** Whether the address certainly belongs to this host. */
 	public boolean isLocal() {
-		return isUnix() || this.uri.getHost().startsWith("127.") || this.uri.getHost().equals("localhost")
+		return isSocket() ? isUnix() : this.uri.getHost().startsWith("127.") || this.uri.getHost().equals("localhost")
 				|| this.uri.getHost().equals("[::1]");
 	}
 
 	/** The value of the {@code Host} header, and of Docker's {@code tcp://} addresses. */
 	public String hostAndPort() {
-		return isUnix() ? "localhost" : this.uri.getHost() + ":" + port();
+		return isSocket() ? "localhost" : this.uri.getHost() + ":" + port();
 	}
 
 	private int port() {
@@ -86,6 +113,11 @@ public record NodeAddress(URI uri) {
 	/** With {@code null}, TLS trusts the same CAs as Java. */
 	public Dialer dialer(@Nullable Path cacert) {
 		return dialer(cacert, null);
+	}
+
+	/** Also connects to {@code ssh://}, which needs a program of this machine. */
+	Dialer dialer(CliEnvironment environment, @Nullable Path cacert, @Nullable String token) {
+		return isSsh() ? () -> SshConnection.open(this.uri, environment) : dialer(cacert, token);
 	}
 
 	/**

@@ -226,6 +226,17 @@ public final class NodeClient implements AutoCloseable {
 		return response;
 	}
 
+	/** Asks which cluster this is. It fails only if nothing answers. */
+	ClusterIdentity identify(Duration timeout) {
+		try (EngineResponse response = send(request("GET", DockerPath.of("cluster", "authority"), Deadline.in(timeout)),
+				Map.of())) {
+			return ClusterIdentity.of(response, withIdleTimeout(response, timeout));
+		}
+		catch (IOException ex) {
+			throw brokeOff(ex);
+		}
+	}
+
 	private static EngineRequest request(String method, DockerPath path, Deadline deadline) {
 		return EngineRequest.of(method, path, new RequestContext(Caller.LOCAL, RequestId.random()), deadline);
 	}
@@ -241,7 +252,7 @@ public final class NodeClient implements AutoCloseable {
 			return this.transport.send(ANY, this.dialer, request.path().toString(), headers(headers), request, () -> {
 			});
 		}
-		catch (UnsentException ex) {
+		catch (UnsentException | SshConnection.Failure ex) {
 			throw unreachable(ex);
 		}
 		catch (IOException ex) {
@@ -260,7 +271,7 @@ public final class NodeClient implements AutoCloseable {
 		Map<String, List<String>> headers = new HashMap<>();
 		headers.put("Host", List.of(this.address.hostAndPort()));
 		headers.put("User-Agent", List.of("dockermod/" + ProgramVersion.current()));
-		if (this.token != null && !this.address.isUnix()) {
+		if (this.token != null && !this.address.isSocket()) {
 			headers.put("Authorization", List.of("Bearer " + this.token));
 		}
 		more.forEach((name, value) -> headers.put(name, List.of(value)));
@@ -269,6 +280,11 @@ public final class NodeClient implements AutoCloseable {
 
 	private CommandException unreachable(IOException ex) {
 		String reason = (ex.getMessage() != null) ? ex.getMessage() : ex.getClass().getSimpleName();
+		if (this.address.isSsh()) {
+			return new CommandException(ExitStatus.NO_NODE, "No node answers at " + this.address + " (" + reason
+					+ "): check that you can log in there with ssh, and that 'dockermod nodes' works for that user",
+					ex);
+		}
 		Path closed = (this.address.isUnix() && reason.contains("Permission denied"))
 				? Path.of(this.address.uri().getPath()) : this.closedSocket;
 		if (closed != null) {

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.docker.Dialer;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -39,10 +41,15 @@ public final class NodeOptions {
 	private static final String LOOPBACK = "http://127.0.0.1:8080";
 
 	@Option(names = "--node", paramLabel = "URL", scope = ScopeType.INHERIT,
-			description = "The node to ask: http://host:8080, https://host:2376 or unix:///path. Default: " + NODE
+			description = "The node to ask: http://host:8080, https://host:2376, ssh://user@host or unix:///path. Default: "
+					+ NODE
 					+ ", else that of 'dockermod login', else /run/dockermod/docker.sock if this user can open it, else "
-					+ LOOPBACK)
+					+ LOOPBACK + " if a node answers there, else docker's current context")
 	private @Nullable String node;
+
+	@Option(names = "--context", paramLabel = "NAME", scope = ScopeType.INHERIT,
+			description = "The docker context to use, with its address and its credentials, in place of --node and the variables")
+	private @Nullable String contextName;
 
 	@Option(names = "--token-file", paramLabel = "FILE", scope = ScopeType.INHERIT,
 			description = "The file with the token for the node. Default: the token in " + TOKEN + ", else the file in "
@@ -53,17 +60,32 @@ public final class NodeOptions {
 			description = "The certificates (PEM) to trust with https, in place of Java's own and of the certificate authority that a personal token names")
 	@Nullable Path cacert;
 
+	/** The port of this host's node. */
+	String loopback = LOOPBACK;
+
+	private boolean writesContext;
+
+	private boolean isResolved;
+
+	private @Nullable DockerContext context;
+
 	/**
 	 * With the token of a sign-in, returns the address that the sign-in has found, which
 	 * can be the node's TLS port.
 	 */
 	public NodeAddress address(CliEnvironment environment) {
-		boolean hasToken = tokenFile(environment) != null || environment.variable(TOKEN) != null;
+		boolean hasToken = tokenFile(environment) != null || variable(environment, TOKEN) != null;
 		Login login = hasToken ? null : login(environment);
 		return (login != null) ? login.target().address() : namedAddress(environment);
 	}
 
 	public NodeAddress namedAddress(CliEnvironment environment) {
+		DockerContext context = context(environment);
+		return (context != null) ? context.address() : Objects.requireNonNullElseGet(chosenAddress(environment),
+				() -> NodeAddress.parse(this.loopback, "--node"));
+	}
+
+	private @Nullable NodeAddress chosenAddress(CliEnvironment environment) {
 		if (this.node != null) {
 			return NodeAddress.parse(this.node, "--node");
 		}
@@ -75,8 +97,64 @@ public final class NodeOptions {
 		if (login != null) {
 			return login.target().node();
 		}
-		return Files.isWritable(environment.socket()) ? NodeAddress.unix(environment.socket())
-				: NodeAddress.parse(LOOPBACK, "--node");
+		return Files.isWritable(environment.socket()) ? NodeAddress.unix(environment.socket()) : null;
+	}
+
+	/** The docker context that gives the command its node, if any. */
+	@Nullable DockerContext context(CliEnvironment environment) {
+		if (!this.isResolved) {
+			this.context = (this.contextName != null) ? namedContext(this.contextName, environment)
+					: defaultContext(environment);
+			this.isResolved = true;
+		}
+		return this.context;
+	}
+
+	private DockerContext namedContext(String name, CliEnvironment environment) {
+		if (this.node != null) {
+			throw new CommandException(ExitStatus.USAGE, "--node and --context exclude each other: use one of them");
+		}
+		DockerContext named = DockerContext.find(name, environment);
+		if (named == null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"There is no context " + name + ": create it with 'dockermod --node ssh://user@host context " + name
+							+ "', or name its folder in DOCKER_CONFIG");
+		}
+		if (named.isLocalDaemon(environment)) {
+			throw new CommandException(ExitStatus.NO_NODE,
+					"No node answers in the context " + named + ": start it, or name the context of a cluster");
+		}
+		return named;
+	}
+
+	private @Nullable DockerContext defaultContext(CliEnvironment environment) {
+		DockerContext current = (chosenAddress(environment) == null) ? DockerContext.current(environment) : null;
+		if (current == null || current.isLocalDaemon(environment)) {
+			return null;
+		}
+		NodeAddress local = NodeAddress.parse(this.loopback, "--node");
+		ClusterIdentity found = ClusterIdentity.probe(local, () -> local.dialer(null));
+		return (found != null && found.isNode()) ? null : current;
+	}
+
+	/**
+	 * Returns {@code --context} to a command that writes that context. It then chooses
+	 * the node only if it exists, and nothing else names a node.
+	 * @param isElsewhere whether the command writes to a folder that the user has named
+	 */
+	public @Nullable String contextToWrite(CliEnvironment environment, boolean isElsewhere) {
+		String name = this.contextName;
+		if (name != null && (isElsewhere || this.node != null || environment.variable(NODE) != null
+				|| DockerContext.find(name, environment) == null)) {
+			this.contextName = null;
+		}
+		this.writesContext = name != null;
+		return name;
+	}
+
+	/** Whether an option names the node. */
+	public boolean isNamed() {
+		return this.node != null || this.contextName != null;
 	}
 
 	/**
@@ -84,10 +162,9 @@ public final class NodeOptions {
 	 * user has no right to open it.
 	 */
 	public @Nullable Path closedSocket(CliEnvironment environment) {
-		Path socket = environment.socket();
-		boolean chosen = this.node != null || environment.variable(NODE) != null || login(environment) != null;
+		boolean chosen = context(environment) != null || chosenAddress(environment) != null;
 		// a folder that this user cannot read may have the socket
-		return (chosen || Files.notExists(socket) || Files.isWritable(socket)) ? null : socket;
+		return (chosen || Files.notExists(environment.socket())) ? null : environment.socket();
 	}
 
 	public @Nullable String token(CliEnvironment environment) {
@@ -95,10 +172,12 @@ public final class NodeOptions {
 		if (file != null) {
 			return read(file, (this.tokenFile != null) ? "--token-file" : TOKEN_FILE);
 		}
-		String token = environment.variable(TOKEN);
+		String token = variable(environment, TOKEN);
 		if (token == null) {
 			Login login = login(environment);
-			return (login != null) ? new LoginRenewal(environment).current(login).token() : null;
+			DockerContext context = context(environment);
+			return (login != null) ? new LoginRenewal(environment).current(login).token()
+					: (context != null) ? context.token() : null;
 		}
 		try {
 			return whole(TokenText.bare(token));
@@ -109,16 +188,43 @@ public final class NodeOptions {
 		}
 	}
 
-	/** The certificates to trust, or {@code null} for Java's own. */
-	public @Nullable Path cacert(CliEnvironment environment) {
-		Login login = (this.cacert == null && address(environment).isTls()) ? login(environment) : null;
-		return (login != null) ? login.target().cacert() : this.cacert;
+	/** A context gets no token from the shell, which may be that of another cluster. */
+	private @Nullable String variable(CliEnvironment environment, String name) {
+		return (this.writesContext || context(environment) == null) ? environment.variable(name) : null;
 	}
 
-	/** The sign-in, if it belongs to the chosen node. */
-	private @Nullable Login login(CliEnvironment environment) {
-		Login login = new LoginFile(environment).read();
-		return (login != null && login.isAt(namedAddress(environment))) ? login : null;
+	/** The certificates to trust, or {@code null} for Java's own. */
+	public @Nullable Path cacert(CliEnvironment environment) {
+		if (this.cacert != null || !address(environment).isTls()) {
+			return this.cacert;
+		}
+		Login login = login(environment);
+		DockerContext context = context(environment);
+		if (context != null && context.cacert() != null) {
+			return context.cacert();
+		}
+		return (login != null) ? login.target().cacert() : null;
+	}
+
+	/** The folder with the client certificate that stands in for a missing token. */
+	public @Nullable Path keys(CliEnvironment environment, @Nullable String token) {
+		DockerContext context = context(environment);
+		return (context != null && token == null) ? context.keys() : null;
+	}
+
+	public Dialer dialer(CliEnvironment environment, @Nullable String token) {
+		Path keys = keys(environment, token);
+		NodeAddress address = address(environment);
+		return (keys != null) ? address.tlsDialer(ClusterTrust.ofClient(keys, cacert(environment)))
+				: address.dialer(environment, cacert(environment), token);
+	}
+
+	/** The sign-in that belongs to the chosen node and context. */
+	public @Nullable Login login(CliEnvironment environment) {
+		NodeAddress address = namedAddress(environment);
+		DockerContext context = context(environment);
+		return new LoginFile(environment).find(
+				(login) -> login.isAt(address) && (context == null || context.name().equals(login.target().context())));
 	}
 
 	/** The file that the token comes from, or {@code null} if it comes from no file. */
@@ -126,8 +232,8 @@ public final class NodeOptions {
 		if (this.tokenFile != null) {
 			return this.tokenFile;
 		}
-		String file = environment.variable(TOKEN_FILE);
-		return (file != null && environment.variable(TOKEN) == null) ? Path.of(file) : null;
+		String file = variable(environment, TOKEN_FILE);
+		return (file != null && environment.variable(TOKEN) == null) ? environment.path(file) : null;
 	}
 
 	private static String read(Path file, String option) {
@@ -136,8 +242,12 @@ public final class NodeOptions {
 			if (lines.isEmpty()) {
 				throw new IOException("which contains no token");
 			}
-			// with 2>&1, the file also has the sentence that 'token create' prints
-			return whole(lines.stream().filter((line) -> !line.startsWith(NOTE)).findFirst().orElse(""));
+			// with 2>&1, the file also has the sentences that 'token create' prints
+			return whole(lines.stream()
+				.filter((line) -> !line.startsWith(NOTE) && !line.startsWith(ClusterNotice.START)
+						&& !line.startsWith("Warning: "))
+				.findFirst()
+				.orElse(""));
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.USAGE, option + " is " + file + ", " + ex.getMessage()

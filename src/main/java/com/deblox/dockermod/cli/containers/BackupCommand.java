@@ -227,7 +227,7 @@ public final class BackupCommand implements Callable<Integer> {
 	}
 
 	private Path path() {
-		Path path = Path.of(this.output);
+		Path path = this.parent.environment().path(this.output);
 		return (this.output.endsWith("/") || Files.isDirectory(path))
 				? BackupDownload.fileIn(path, this.name, this.parent.environment().clock().instant()) : path;
 	}

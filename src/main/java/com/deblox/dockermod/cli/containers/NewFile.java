@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.containers;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -11,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 import com.deblox.dockermod.base.docker.FileIdentity;
+import com.deblox.dockermod.cli.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +33,9 @@ final class NewFile implements Closeable {
 		checkFree(path);
 		this.path = path;
 		this.temporary = Files.createTempFile(path.toAbsolutePath().getParent(), ".dockermod-", ".part",
-				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+				PrivateFiles.ownerOnly(path));
 		// Ctrl-C does not close this file
-		this.temporary.toFile().deleteOnExit();
+		new File(this.temporary.toString()).deleteOnExit();
 		this.channel = FileChannel.open(this.temporary, StandardOpenOption.WRITE);
 	}
 

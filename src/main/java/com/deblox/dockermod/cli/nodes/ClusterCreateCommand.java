@@ -41,7 +41,7 @@ final class ClusterCreateCommand implements Callable<Integer> {
 	private int nodePort = 5701;
 
 	@Option(names = "--name", paramLabel = "NAME", defaultValue = "deblox",
-			description = "The name of the cluster (default: deblox)")
+			description = "The name of the cluster, such as production, which each change shows (default: deblox)")
 	private String name = "deblox";
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
@@ -74,6 +74,13 @@ final class ClusterCreateCommand implements Callable<Integer> {
 		ClusterInterface.requireFreePort(address, this.nodePort);
 		ClusterSettings settings = new ClusterSettings(this.name, address.address(), this.networkInterface.value(),
 				port, this.nodePort, List.of(address.address() + ":" + this.nodePort));
+		if (address.isPublic() && !folder.isTls()) {
+			this.cluster.parent()
+				.err()
+				.printNow("Warning: " + address.address() + " is a public address, and port " + port
+						+ " is not encrypted. A token that is sent there can be read on its way, and the cluster's token gives root access to all hosts: "
+						+ "close that port in your firewall, and connect over ssh or with TLS at port 2376.");
+		}
 		if (this.dryRun) {
 			return this.cluster.preview(
 					"This host would be the first of the cluster " + this.name + ", with new files in " + folder + ".",

@@ -19,6 +19,7 @@ import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.frontends.doctor.HostCheck;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -88,7 +89,13 @@ public final class DoctorCommand implements Callable<Integer> {
 	public Integer call() {
 		List<Finding> findings = new ArrayList<>();
 		NodeAddress address = this.parent.node().address();
-		if (this.directory != null || address.isLocal()) {
+		// the file of 'dockermod download' lacks the libraries of a node
+		boolean checksHosts = ClassUtils.isPresent("com.hazelcast.config.Config", null);
+		if (this.directory != null && !checksHosts) {
+			throw new CommandException(ExitStatus.USAGE,
+					"A downloaded command checks only the cluster: leave out --directory, or use the command that is installed on the host");
+		}
+		if (checksHosts && (this.directory != null || address.isLocal())) {
 			findings.addAll(HostCheck.of((this.directory != null) ? this.directory : defaultFolder()));
 		}
 		// a delivered message ends the cluster's finding about the webhook, so it goes

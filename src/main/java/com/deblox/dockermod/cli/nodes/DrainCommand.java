@@ -91,6 +91,8 @@ public final class DrainCommand implements Callable<Integer> {
 		}
 		Duration silence = this.move ? MoveCommand.PLANNING_TIME : TIMEOUT;
 		if (this.move && !this.json) {
+			// the name of the cluster comes first
+			this.parent.node();
 			this.parent.err().printNow(MoveSeries.ON_INTERRUPT);
 		}
 		MoveSeries moves = new MoveSeries(this.parent);

@@ -55,6 +55,8 @@ public final class RebalanceCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		if (!this.dryRun && !this.json) {
+			// the name of the cluster comes first
+			this.parent.node();
 			this.parent.err().printNow(MoveSeries.ON_INTERRUPT);
 		}
 		MoveSeries moves = new MoveSeries(this.parent);

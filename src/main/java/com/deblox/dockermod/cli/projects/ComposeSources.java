@@ -164,7 +164,7 @@ final class ComposeSources {
 		List<Path> added = new ArrayList<>();
 		for (Node item : items(paths)) {
 			String path = interpolate(item, scope).replaceFirst("^~(?=/)",
-					Matcher.quoteReplacement(String.valueOf(this.project.compose().environment().variable("HOME"))));
+					Matcher.quoteReplacement(String.valueOf(this.project.compose().environment().home())));
 			// a URL of git or of a registry is no path on Windows
 			Path file = scope.directory().resolve(path.matches("(\\w+://|git@).*") ? "" : path).normalize();
 			if (Files.isRegularFile(file)) {

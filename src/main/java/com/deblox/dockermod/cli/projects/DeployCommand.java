@@ -16,12 +16,14 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +100,7 @@ public final class DeployCommand implements Callable<Integer> {
 					"--folder-moved and --from-checkout exclude each other: use one of them");
 		}
 		LocalProject project = read(this.compose.locate(LocalCompose.here(this.parent.environment())));
+		checkCluster(project.model().path(IntendedCluster.SECTION).path(IntendedCluster.KEY));
 		DeployFiles files = new DeployFiles(project);
 		List<String> built = this.noBuild ? List.of() : project.servicesWithBuild();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
@@ -125,6 +128,15 @@ public final class DeployCommand implements Callable<Integer> {
 		ProjectRun run = new ProjectRun(this.parent, project.name());
 		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, project, files, built, request);
 		return this.dryRun ? deploy.applyAsInt(run) : this.turn.during(run, this.node, false, deploy);
+	}
+
+	/** The node checks this, too, but the wrong cluster should not even get the files. */
+	private void checkCluster(JsonNode intended) {
+		String refusal = intended.isMissingNode() ? null
+				: IntendedCluster.refusal(intended, new ClusterNotice(this.parent).name());
+		if (refusal != null) {
+			throw new CommandException(ExitStatus.FAILED, CliJson.printable(refusal));
+		}
 	}
 
 	/**

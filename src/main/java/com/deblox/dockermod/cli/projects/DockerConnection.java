@@ -59,7 +59,7 @@ final class DockerConnection {
 	private void connect(Path folder, Map<String, String> variables) throws IOException {
 		CliEnvironment environment = this.command.environment();
 		NodeAddress address = this.command.node().address();
-		String token = address.isUnix() ? null : this.command.options.token(environment);
+		String token = address.isSocket() ? null : this.command.options.token(environment);
 		Path cacert = this.command.options.cacert(environment);
 		TlsEndpoint endpoint = (token == null || SignedTokens.idIn(token) == null) ? null
 				: TlsEndpoint.find(address, cacert, token, this.command.err()::printNow);
@@ -70,13 +70,18 @@ final class DockerConnection {
 		else if (address.isTls()) {
 			if (cacert == null) {
 				throw new CommandException(ExitStatus.USAGE,
-						"With TLS, a build needs the certificates that docker trusts: name them with --cacert (Debian "
+						"With TLS, the docker command needs the certificates that it trusts: name them with --cacert (Debian "
 								+ "has those of public certificate authorities in /etc/ssl/certs/ca-certificates.crt)");
 			}
 			Files.write(folder.resolve("ca.pem"), Files.readAllBytes(cacert));
+			Path keys = this.command.options.keys(environment, token);
+			if (keys != null) {
+				Files.copy(keys.resolve("cert.pem"), folder.resolve("cert.pem"));
+				Files.copy(keys.resolve("key.pem"), folder.resolve("key.pem"));
+			}
 		}
 		CONNECTION.forEach(variables::remove);
-		variables.put("DOCKER_HOST", address.isUnix() ? address.toString() : "tcp://" + address.hostAndPort());
+		variables.put("DOCKER_HOST", address.dockerHost());
 		if (address.isTls()) {
 			variables.putAll(Map.of("DOCKER_TLS_VERIFY", "1", "DOCKER_CERT_PATH", folder.toString()));
 		}

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.cli.projects;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +68,7 @@ public record LocalProject(LocalCompose compose, List<String> flags, Path direct
 	String nameOf(Path file) {
 		// on Windows, no relative path leads to another drive
 		Path path = file.startsWith(this.directory.getRoot()) ? this.directory.relativize(file) : file;
-		return path.toString().isEmpty() ? "." : path.toString().replace(File.separatorChar, '/');
+		return path.toString().isEmpty() ? "." : path.toString().replace(path.getFileSystem().getSeparator(), "/");
 	}
 
 	boolean contains(Path file) {

@@ -90,6 +90,8 @@ public final class SecretCommand implements Runnable {
 							+ "Other users of this machine could see a value on the command line");
 		}
 		scope.resolve(this.parent);
+		// the user must see the cluster before typing a password for it
+		this.parent.node();
 		((envFile != null) ? readEnvFile(envFile, names) : Map.of(names.getFirst(), read(names.getFirst(), file)))
 			.forEach((name, value) -> {
 				JsonNode set = dryRun ? MissingNode.getInstance()

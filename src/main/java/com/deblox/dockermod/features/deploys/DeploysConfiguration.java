@@ -5,6 +5,7 @@ import java.time.Clock;
 import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
@@ -68,6 +69,11 @@ class DeploysConfiguration {
 	@Bean
 	ComposeFilter composeFilter(NodeName self, RoleRights rights, ObjectProvider<ComposeFilter.Services> services) {
 		return new ComposeFilter(self, rights, services::getObject);
+	}
+
+	@Bean
+	IntendedClusterCheck intendedClusterCheck(ClusterProperties cluster) {
+		return new IntendedClusterCheck(cluster);
 	}
 
 }

@@ -3,6 +3,7 @@ package com.deblox.dockermod.frontends.api;
 import java.time.Clock;
 import java.util.List;
 
+import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -22,6 +23,7 @@ import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.security.TlsPort;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -29,7 +31,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ ClusterController.class, PlacementController.class, EventsController.class, TokensController.class,
-		ApiErrors.class, OpenApiController.class })
+		ApiErrors.class, OpenApiController.class, CommandController.class })
+@EnableConfigurationProperties(ClusterProperties.class)
 class ApiConfiguration {
 
 	@Bean
@@ -64,9 +67,11 @@ class ApiConfiguration {
 	}
 
 	@Bean
-	CertificatesController certificatesController(PersonalCertificates certificates, ObjectProvider<TlsPort> port) {
+	CertificatesController certificatesController(PersonalCertificates certificates, ObjectProvider<TlsPort> port,
+			ClusterProperties cluster) {
 		TlsPort tls = port.getIfAvailable();
-		return new CertificatesController(certificates, (request) -> (tls != null) ? tls.url(request) : null);
+		return new CertificatesController(cluster.clusterAddress(), certificates,
+				(request) -> (tls != null) ? tls.url(request) : null);
 	}
 
 	@Bean

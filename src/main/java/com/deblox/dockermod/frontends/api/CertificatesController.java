@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
+import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.CertificateAuthority;
@@ -15,6 +16,7 @@ import com.deblox.dockermod.server.security.PersonalCertificates;
 import com.deblox.dockermod.server.security.SignedToken;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -34,13 +36,19 @@ class CertificatesController {
 
 	private final Function<HttpServletRequest, @Nullable String> tlsUrl;
 
-	CertificatesController(PersonalCertificates certificates, Function<HttpServletRequest, @Nullable String> tlsUrl) {
+	private final String cluster;
+
+	CertificatesController(String cluster, PersonalCertificates certificates,
+			Function<HttpServletRequest, @Nullable String> tlsUrl) {
 		this.certificates = certificates;
 		this.tlsUrl = tlsUrl;
+		this.cluster = cluster;
 	}
 
 	@GetMapping("/cluster/authority")
-	Authority authority(HttpServletRequest request) {
+	Authority authority(HttpServletRequest request, HttpServletResponse response) {
+		// a node without a secret answers with an error, which keeps this header
+		response.setHeader(IntendedCluster.HEADER, this.cluster);
 		return new Authority(authorities(), this.tlsUrl.apply(request));
 	}
 

@@ -11,7 +11,7 @@
 @ApplicationModule(id = "api",
 		allowedDependencies = { "traffic", "actions", "doctor", "failover", "moves", "events", "index", "routing",
 				"templates", "tokens", "membership", "observability", "rest", "security", "web", "capacity", "client",
-				"engine", "formats", "labels" })
+				"engine", "formats", "labels", "discovery" })
 @NullMarked
 package com.deblox.dockermod.frontends.api;
 

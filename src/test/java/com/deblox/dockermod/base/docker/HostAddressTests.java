@@ -43,6 +43,13 @@ class HostAddressTests {
 			.withMessageContaining("10.0.0.1 (eth0)");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "10.1.2.3, false", "172.31.0.1, false", "172.32.0.1, true", "192.168.1.10, false",
+			"100.127.0.1, false", "100.128.0.1, true" })
+	void isPublicKnowsThePrivateNetworks(String address, boolean isPublic) {
+		assertThat(new HostAddress("eth0", address).isPublic()).isEqualTo(isPublic);
+	}
+
 	@Test
 	void severalAreRefusedWithEach() {
 		assertThatIllegalArgumentException().isThrownBy(() -> HostAddress.named("eth1", HOST))

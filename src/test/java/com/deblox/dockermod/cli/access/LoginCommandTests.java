@@ -233,6 +233,7 @@ class LoginCommandTests {
 	void anotherServerGetsNoToken() {
 		signIn("ben");
 		try (FakeNode other = new FakeNode().json("/cluster/nodes", "{\"nodes\": []}")) {
+			other.error("/cluster/authority", 404, "{}");
 			other.error("/sign-in/device", 401, "{\"error\": \"Credentials are missing\"}");
 			assertThat(run("nodes", "--node", other.url()).status()).isZero();
 			assertThat(run("login", "--node", other.url()).err()).contains("offers no sign-in");

@@ -1,19 +1,27 @@
 package com.deblox.dockermod.cli.containers;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.deblox.dockermod.base.docker.CheckedBackupTests;
 import com.deblox.dockermod.base.docker.FileIdentity;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.FakeNode;
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +73,20 @@ class BackupCommandTests {
 		assertThat(CommandResult.with(env, true, "backup", "shop").status()).isEqualTo(2);
 		assertThat(CommandResult.with(env, true, "restore", "-").status()).isEqualTo(2);
 		assertThat(this.node.requests).isEmpty();
+	}
+
+	@Test
+	void backupOnWindowsWritesOneFile() throws IOException {
+		try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
+			Path target = Files.createDirectory(windows.getPath("C:\\My Backups"));
+			ByteArrayOutputStream out = new ByteArrayOutputStream();
+			new DockerModCommand(new CliEnvironment(Map.of("DOCKERMOD_NODE", this.node.url()),
+					InputStream.nullInputStream(), out, out, false, target.resolve("no.sock"), Clock.systemUTC()))
+				.run("backup", "node1/web", "-o", "C:\\My Backups\\web.tar");
+			assertThat(out.toString(StandardCharsets.UTF_8)).contains("is in C:\\My Backups\\web.tar");
+			assertThat(Files.readString(target.resolve("web.tar"))).isEqualTo(ARCHIVE);
+			assertThat(target).isDirectoryNotContaining((file) -> !file.endsWith("web.tar"));
+		}
 	}
 
 	@Test

@@ -43,7 +43,7 @@ final class CommandPage {
 
 			## Choose the node and the token
 
-			On a host of the cluster, the command uses the node's unix socket, which needs no token. From another machine, name any node and a token, or
+			On a host of the cluster, the command uses the node's unix socket, which needs no token. From another machine, use [a context](laptop.md), name any node and a token, or
 			[sign in](#login). Use [`https://host:2376`](security.md#tls-at-port-2376) there, because `http://` sends the token in plain text.
 
 			The token is never an argument, because `ps` would show it. A token file can be UTF-8 or UTF-16. Quotes around the token do no harm, and neither does
@@ -54,7 +54,7 @@ final class CommandPage {
 
 	/** A text in single quotes, or else an option, a URL, a path, a variable or JSON. */
 	private static final Pattern CODE = Pattern.compile("(?<!\\w)'([^']+)'(?!\\w)|(?<![\\w/-])"
-			+ "(?:(?:--[a-z]|https?://|unix://|~?/[a-z.]|DOCKERMOD_)[^\\s,;)]*(?<![.:])|\\{.*\\})");
+			+ "(?:(?:--[a-z]|https?://|unix://|ssh://|~?/[a-z.]|DOCKERMOD_)[^\\s,;)]*(?<![.:])|\\{.*\\})");
 
 	private final StringBuilder page = new StringBuilder(INTRODUCTION.replace("%s", markdown(ProjectNames.RULE)));
 

@@ -66,7 +66,8 @@ class ClusterCommandTests {
 	@Test
 	void createWritesFilesAndPrintsNextCommand() {
 		CommandResult result = create();
-		assertThat(result.err()).isEmpty();
+		assertThat(result.err())
+			.matches(new HostAddress("", this.address).isPublic() ? "Warning: .* is a public address.*\n" : "");
 		assertThat(result.status()).isZero();
 		assertThat(result.out()).contains("No dockermod.service of this host starts in " + this.folder,
 				"  dockermod cluster invite | ssh root@HOST dockermod cluster join --interface INTERFACE\n");

@@ -65,6 +65,19 @@ class DeployCommandTests {
 	}
 
 	@Test
+	void deployWhenFileNamesAnotherClusterSendsNothing() throws IOException {
+		this.user.write("../../model.json",
+				"{\"name\": \"shop\", \"x-dockermod\": {\"cluster\": [\"test\", \"staging\"]}, \"services\": {}}");
+		assertThat(this.user.deploy("--force").err()).contains("older version");
+		this.user.node.cluster("production", "a");
+		assertThat(this.user.deploy("--force").err())
+			.startsWith("The compose file is for the cluster test or staging, and this cluster is production:");
+		assertThat(this.user.node.requests).allMatch((request) -> request.startsWith("GET "));
+		this.user.node.cluster("staging", "a");
+		assertThat(this.user.deploy().status()).isZero();
+	}
+
+	@Test
 	void deployPrintsThePlanAndTheProgressOfItsHome() {
 		this.user.variables.put("TAG", "2");
 		this.user.variables.put("SECRET", "x");

@@ -97,7 +97,8 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		Predicate<String> isNewVersion = (service) -> plan.request().rollbackTo() == null
 				&& !plan.services(DeployStep.Action.KEEP).contains(service);
 		return new FeatureCheck.Planned(plan.project(), context.caller(), plan.model(), plan.containers(), isNewVersion,
-				this.images.finder(context), plan.goal().changesNetwork(), plan.findings());
+				this.images.finder(context), plan.goal().changesNetwork(), plan.findings(),
+				plan.request().rollbackTo() != null);
 	}
 
 	public UnaryOperator<String> concealer(ProjectId project) {

@@ -40,7 +40,7 @@ public interface FeatureCheck {
 	 */
 	record Planned(ProjectId project, Caller caller, ComposeModel model, Map<String, List<ContainerSummary>> containers,
 			Predicate<String> isNewVersion, Function<String, ImageDetails> images, boolean changesNetwork,
-			Findings findings) {
+			Findings findings, boolean isRollback) {
 	}
 
 }

@@ -1,0 +1,99 @@
+package com.deblox.dockermod.cli.connection;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.ExitStatus;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Names the cluster before a command changes it, and asks first if the docker command
+ * points to another one.
+ */
+public record ClusterNotice(DockerModCommand command) {
+
+	static final String START = "Cluster: ";
+
+	/** These commands change only the machine on which they run. */
+	private static final Set<String> LOCAL = Set.of("context", "login", "logout");
+
+	private static final List<String> READING = List.of("--dry-run", "--list", "--show", "--follow", "--check",
+			"--verify");
+
+	/** Each command that can change something has {@code --dry-run}. */
+	public static boolean isChange(ParseResult line) {
+		String name = line.hasSubcommand() ? line.subcommand().commandSpec().name() : "";
+		ParseResult last = line;
+		while (last.hasSubcommand()) {
+			last = last.subcommand();
+		}
+		if (LOCAL.contains(name) || READING.stream().anyMatch(last::hasMatchedOption)) {
+			return false;
+		}
+		return name.equals("failover") ? last.hasMatchedOption("--force") || last.hasMatchedOption("--forget")
+				: last.commandSpec().findOption("--dry-run") != null;
+	}
+
+	/** Returns the name of the cluster, which is empty if its node is too old to tell. */
+	public String name() {
+		return this.command.node().identify(NodeClient.TIMEOUT).name();
+	}
+
+	public void print(NodeClient node) {
+		CliEnvironment environment = this.command.environment();
+		ClusterIdentity cluster = node.identify(NodeClient.TIMEOUT);
+		DockerContext used = this.command.options.context(environment);
+		String target = (cluster.name().isEmpty() ? "the one" : cluster.name()) + " at " + node.address();
+		this.command.err().printNow(START + target + ((used != null) ? " (context " + used.name() + ")" : ""));
+		// as with docker, --context takes the place of the current context
+		DockerContext current = (used == null) ? DockerContext.current(environment) : null;
+		String doubt = (current == null || current.address().dockerHost().equals(node.address().dockerHost())) ? null
+				: compare(current, node, cluster);
+		if (doubt != null) {
+			this.command.err()
+				.printNow("Warning: docker's current context " + current + " " + doubt
+						+ ": choose the cluster with --context.");
+			if (environment.terminal() && !confirms("Change " + target + "? [y/N] ")) {
+				throw new CommandException(ExitStatus.FAILED, "Nothing has changed.");
+			}
+		}
+	}
+
+	/** Returns {@code null} for the same cluster, and for a daemon without a node. */
+	private @Nullable String compare(DockerContext current, NodeClient node, ClusterIdentity cluster) {
+		ClusterIdentity other = current.probe(this.command.environment());
+		if (other == null || !other.isNode()) {
+			return (current.address().isUnix() || (other != null && other.status() == 404)) ? null
+					: "does not answer, and may be another cluster";
+		}
+		if (!other.isSame(cluster)) {
+			return "is another cluster";
+		}
+		// nothing tells two nodes without a secret apart
+		boolean isCertain = !other.authorities().isEmpty() || (current.address().isLocal() && node.address().isLocal());
+		return isCertain ? null : "may be another cluster";
+	}
+
+	private boolean confirms(String question) {
+		CliEnvironment environment = this.command.environment();
+		try {
+			environment.err().write(question.getBytes(StandardCharsets.UTF_8));
+			// a reader would also take what follows the answer
+			StringBuilder answer = new StringBuilder();
+			for (int next = environment.in().read(); next >= 0 && next != '\n'; next = environment.in().read()) {
+				answer.append((char) next);
+			}
+			return answer.toString().strip().matches("(?i)y|yes");
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+}

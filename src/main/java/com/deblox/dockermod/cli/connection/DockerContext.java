@@ -1,0 +1,103 @@
+package com.deblox.dockermod.cli.connection;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.access.DockerFolder;
+import com.deblox.dockermod.cli.access.Login;
+import com.deblox.dockermod.cli.access.LoginContext;
+import com.deblox.dockermod.cli.access.LoginFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A context of the docker command: an address, and the credentials for it.
+ *
+ * @param cacert the certificates to trust, or {@code null} for Java's own
+ * @param keys the folder with {@code cert.pem} and {@code key.pem}, if it has a client
+ * certificate
+ * @param token the token, if it needs one
+ */
+public record DockerContext(String name, NodeAddress address, @Nullable Path cacert, @Nullable Path keys,
+		@Nullable String token) {
+
+	/** The name under which docker uses {@code DOCKER_HOST}, or else this host. */
+	private static final String DEFAULT = "default";
+
+	/**
+	 * Reads the parts of a context.
+	 * @param host the address, as docker writes it
+	 * @param tls the folder with its certificates, if it uses TLS
+	 * @param token can be empty
+	 */
+	public static DockerContext of(String name, String host, @Nullable Path tls, String token) {
+		NodeAddress address = NodeAddress.parse(host.replaceFirst("^tcp:", (tls != null) ? "https:" : "http:"),
+				"The address of the context " + name);
+		if (address.isSocket()) {
+			return new DockerContext(name, address, null, null, null);
+		}
+		Path keys = (tls != null && Files.exists(tls.resolve("cert.pem"))) ? tls : null;
+		return new DockerContext(name, address,
+				(tls != null && Files.exists(tls.resolve("ca.pem"))) ? tls.resolve("ca.pem") : null, keys,
+				(keys != null || token.isEmpty()) ? null : token);
+	}
+
+	/** Looks in docker's own folder, in {@code ~/.dockermod}, and among the sign-ins. */
+	static @Nullable DockerContext find(String name, CliEnvironment environment) {
+		LoginContext folders = new LoginContext(environment);
+		DockerFolder docker = new DockerFolder(folders.dockerConfig());
+		if (name.equals(DEFAULT)) {
+			String certificates = environment.variable("DOCKER_CERT_PATH");
+			Path tls = (certificates != null) ? environment.path(certificates) : docker.path();
+			boolean isTls = environment.variable("DOCKER_TLS_VERIFY") != null
+					|| environment.variable("DOCKER_TLS") != null;
+			return of(name,
+					Objects.requireNonNullElse(environment.variable("DOCKER_HOST"), "unix://" + environment.socket()),
+					isTls ? tls : null, docker.token());
+		}
+		DockerContext found = docker.context(name);
+		if (found == null && environment.home() != null) {
+			found = folders.ownFolder().context(name);
+		}
+		Login login = (found == null) ? new LoginFile(environment).find((each) -> each.target().context().equals(name))
+				: null;
+		return (login != null) ? new DockerContext(name, login.target().address(), null, null, null) : found;
+	}
+
+	/** Returns the context that the docker command uses, if the user has chosen one. */
+	static @Nullable DockerContext current(CliEnvironment environment) {
+		try {
+			if (environment.variable("DOCKER_HOST") != null) {
+				return find(DEFAULT, environment);
+			}
+			String name = Objects.requireNonNullElseGet(environment.variable("DOCKER_CONTEXT"),
+					() -> new DockerFolder(new LoginContext(environment).dockerConfig()).currentContext());
+			return (name.isEmpty() || name.equals(DEFAULT)) ? null : find(name, environment);
+		}
+		catch (CommandException ex) {
+			// it leads to no cluster, like the named pipe of Docker Desktop
+			return null;
+		}
+	}
+
+	@Nullable ClusterIdentity probe(CliEnvironment environment) {
+		return ClusterIdentity.probe(this.address,
+				() -> (this.keys != null) ? this.address.tlsDialer(ClusterTrust.ofClient(this.keys, this.cacert))
+						: this.address.dialer(environment, this.cacert, this.token));
+	}
+
+	/** Whether this is a socket of this machine without a node, as Docker Desktop has. */
+	boolean isLocalDaemon(CliEnvironment environment) {
+		return this.address.isUnix() && Stream.ofNullable(probe(environment)).noneMatch(ClusterIdentity::isNode);
+	}
+
+	/** Never shows the token. */
+	@Override
+	public String toString() {
+		return this.name + " (" + this.address + ")";
+	}
+
+}

@@ -1,0 +1,159 @@
+package com.deblox.dockermod.cli.connection;
+
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.deblox.dockermod.base.docker.Connection;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.output.CliJson;
+
+/**
+ * A connection to the unix socket of another host's node. Like the docker command, it
+ * runs the user's own {@code ssh}, so keys, agents, jump hosts and shared connections
+ * work.
+ */
+final class SshConnection implements Connection {
+
+	/** No part can be an option of ssh, or mean something to the host's shell. */
+	private static final Pattern ADDRESS = Pattern.compile(
+			"ssh://(?:(?<user>\\w[\\w.+-]*)@)?(?<host>\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(?::(?<port>\\d{1,5}))?(?:/[\\w./-]*)?");
+
+	private static final Duration EXIT_TIME = Duration.ofSeconds(2);
+
+	private static final int MAX_ERRORS = 4096;
+
+	private final Process ssh;
+
+	private final CompletableFuture<String> errors;
+
+	private SshConnection(Process ssh) {
+		this.ssh = ssh;
+		this.errors = CompletableFuture.supplyAsync(this::readErrors, Thread.ofPlatform().daemon()::start);
+	}
+
+	static boolean isAddress(URI uri) {
+		return ADDRESS.matcher(uri.toString()).matches();
+	}
+
+	static String socket(URI uri) {
+		return (uri.getPath().length() > 1) ? uri.getPath() : NodeAddress.SOCKET;
+	}
+
+	static Connection open(URI uri, CliEnvironment environment) throws IOException {
+		Matcher address = ADDRESS.matcher(uri.toString());
+		Path program = environment.program("ssh");
+		if (program == null || !address.matches()) {
+			throw new Failure("this machine has no ssh command");
+		}
+		List<String> words = new ArrayList<>(
+				List.of(program.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15"));
+		if (address.group("user") != null) {
+			words.addAll(List.of("-l", address.group("user")));
+		}
+		if (address.group("port") != null) {
+			words.addAll(List.of("-p", address.group("port")));
+		}
+		words.addAll(List.of("--", address.group("host").replaceAll("[\\[\\]]", ""), "docker", "--host",
+				"unix://" + socket(uri), "system", "dial-stdio"));
+		return new SshConnection(new ProcessBuilder(words).start());
+	}
+
+	private String readErrors() {
+		try (InputStream in = this.ssh.getErrorStream()) {
+			String text = new String(in.readNBytes(MAX_ERRORS), StandardCharsets.UTF_8);
+			in.transferTo(OutputStream.nullOutputStream());
+			return text.strip().replaceAll("\\s+", " ");
+		}
+		catch (IOException ex) {
+			return "";
+		}
+	}
+
+	/** A broken connection must not look like the end of a response. */
+	private void checkExit() throws IOException {
+		try {
+			if (this.ssh.waitFor(EXIT_TIME) && this.ssh.exitValue() != 0) {
+				String reason = this.errors.completeOnTimeout("", EXIT_TIME.toSeconds(), TimeUnit.SECONDS).join();
+				throw new Failure(reason.isEmpty() ? "ssh exited with status " + this.ssh.exitValue()
+						: CliJson.printable(reason));
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IOException("The command was interrupted", ex);
+		}
+	}
+
+	@Override
+	public InputStream in() {
+		return new FilterInputStream(this.ssh.getInputStream()) {
+
+			@Override
+			public int read(byte[] bytes, int offset, int length) throws IOException {
+				int read = super.read(bytes, offset, length);
+				if (read < 0) {
+					checkExit();
+				}
+				return read;
+			}
+
+		};
+	}
+
+	@Override
+	public OutputStream out() {
+		return new FilterOutputStream(this.ssh.getOutputStream()) {
+
+			@Override
+			public void write(int value) throws IOException {
+				write(new byte[] { (byte) value });
+			}
+
+			@Override
+			public void write(byte[] bytes, int offset, int length) throws IOException {
+				try {
+					this.out.write(bytes, offset, length);
+					this.out.flush();
+				}
+				catch (IOException ex) {
+					checkExit();
+					throw ex;
+				}
+			}
+
+		};
+	}
+
+	@Override
+	public void shutdownOutput() throws IOException {
+		this.ssh.getOutputStream().close();
+	}
+
+	@Override
+	public void close() {
+		this.ssh.destroy();
+	}
+
+	/** A failure of ssh, or of the docker command behind it. */
+	static final class Failure extends IOException {
+
+		Failure(String reason) {
+			super(reason);
+		}
+
+	}
+
+}

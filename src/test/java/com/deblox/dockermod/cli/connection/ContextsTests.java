@@ -1,0 +1,151 @@
+package com.deblox.dockermod.cli.connection;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.base.linux.ProgramRun;
+import com.deblox.dockermod.base.settings.ProgramVersion;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cluster.membership.TestMembers;
+import com.deblox.dockermod.released.Released;
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.TestSocketUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A laptop's contexts and its downloaded command, with a whole node without a daemon. */
+class ContextsTests {
+
+	private static final String ADMIN = "a-token-of-administrators";
+
+	@TempDir
+	private static Path folder;
+
+	private static ConfigurableApplicationContext node;
+
+	private static String plain;
+
+	private static String tls;
+
+	private static Path downloaded;
+
+	@BeforeAll
+	static void start() throws Exception {
+		int port = TestSocketUtils.findAvailableTcpPort();
+		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
+				"--dockermod.node.name=node1", "--dockermod.join=false", "--dockermod.socket=",
+				"--dockermod.tls.port=" + port, "--dockermod.cluster-address=staging",
+				"--dockermod.docker.host=unix:///nonexistent/docker.sock", "--dockermod.security.token=" + ADMIN,
+				"--dockermod.security.secret=a-secret-of-the-cluster");
+		plain = "http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port");
+		tls = "https://127.0.0.1:" + port;
+		downloaded = download("my dockermod", "download");
+	}
+
+	@AfterAll
+	static void stop() {
+		node.close();
+	}
+
+	private static Path download(String name, String... words) throws IOException {
+		Path file = folder.resolve(name);
+		try (OutputStream out = Files.newOutputStream(file)) {
+			assertThat(
+					new DockerModCommand(new CliEnvironment(Map.of("DOCKERMOD_NODE", plain, "DOCKERMOD_TOKEN", ADMIN),
+							InputStream.nullInputStream(), out, System.err, false, folder.resolve("no.sock"),
+							Clock.systemUTC()))
+						.run(words))
+				.isZero();
+		}
+		return file;
+	}
+
+	@Test
+	void contextWithCertificateWorksAndRenewsOnWindows() throws IOException {
+		try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
+				Laptop user = new Laptop(windows.getPath("C:\\Users\\Dana Lee"))) {
+			user.variables.put("DOCKERMOD_TOKEN", ADMIN);
+			user.succeed("token create dana --renewable --node " + plain);
+			// as after 2>&1
+			user.write("C:\\keys\\dana.token", user.err + user.out);
+			user.succeed("context stage --token-file C:\\keys\\dana.token --node " + tls);
+			assertThat(user.succeed("token renew --context stage --token-file C:\\keys\\dana.token"))
+				.contains("C:\\Users\\Dana Lee\\.dockermod");
+			assertThat(user.run("--context stage token create eve")).isOne();
+			assertThat(user.err).startsWith("Cluster: staging at " + tls + " (context stage)\ndana has the role user");
+			user.variables.put("DOCKER_CONTEXT", "stage");
+			assertThat(user.succeed("token revoke dana --node " + plain))
+				.isEqualTo("Cluster: staging at " + plain + "\n");
+			assertThat(user.run("nodes")).isOne();
+			assertThat(user.err).startsWith("This token of dana was revoked");
+		}
+	}
+
+	@Test
+	void downloadedCommandNeedsOnlyJava() throws IOException {
+		ProcessBuilder shell = new ProcessBuilder("sh", "-ec", """
+				chmod +x "$0"
+				"$0" version
+				"$0" token create ann --role admin >token
+				"$0" context stage --token-file token
+				"$0" context stage --token-file token
+				"$0" --context stage nodes
+				"$0" doctor || true
+				gzip -dc "$1" >backup.tar
+				"$0" backup --verify backup.tar || true
+				""", downloaded.toString(),
+				Released.files("project-backup.tar.gz").getLast().toAbsolutePath().toString())
+			.directory(folder.toFile())
+			.redirectErrorStream(true);
+		shell.environment().clear();
+		shell.environment()
+			.putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", folder.toString(), "JAVA_HOME",
+					System.getProperty("java.home"), "DOCKERMOD_NODE", plain, "DOCKERMOD_TOKEN", ADMIN));
+		ProgramRun run = ProgramRun.of(shell, "", Duration.ofMinutes(4));
+		assertThat(run.succeeded()).as(run.text()).isTrue();
+		CommandResult verified = CommandResult.with(Map.of("DOCKERMOD_NODE", plain), false, "backup", "--verify",
+				folder.resolve("backup.tar").toString());
+		assertThat(run.text())
+			.contains("DockerMod " + ProgramVersion.current(), "\nnode1 ", verified.out().replace(folder + "/", ""))
+			.doesNotContain("NoClassDefFoundError");
+	}
+
+	@Test
+	void downloadForWindowsHasEachClassThatTheCommandImports() throws IOException {
+		Path file = download("dockermod.cmd", "download", "--windows");
+		try (JarFile jar = new JarFile(file.toFile());
+				InputStream in = Files.newInputStream(file);
+				Stream<Path> sources = Files.walk(Path.of("src/main/java/com/deblox/dockermod/cli"))) {
+			assertThat(in.readNBytes(11)).asString(StandardCharsets.US_ASCII).isEqualTo("@echo off\r\n");
+			Pattern imported = Pattern
+				.compile("(?m)^import (?!java|com.sun|org.jspecify|org.springframework.modulith)([a-z\\d.]+[A-Z]\\w*)");
+			for (Path source : sources.filter(Files::isRegularFile).toList()) {
+				assertThat(imported.matcher(Files.readString(source)).results().map((found) -> found.group(1)))
+					.as("The imports of %s, whose libraries CommandJar must list", source)
+					.allMatch((name) -> jar.getEntry(name.replace('.', '/') + ".class") != null);
+			}
+		}
+	}
+
+}
