@@ -52,6 +52,7 @@ class OneOffController {
 		JsonNode body = JsonBodies.read(request.getInputStream(), target.context().caller());
 		OneOffCommand command = OneOffCommand.of(body);
 		ContainerSummary replica = this.containers.findDeployed(project, command.service(), target.context());
+		command.checkBeside(replica);
 		NodeName host = ProjectContainers.nodeOf(replica);
 		if (preview) {
 			ObservedRequests.onlyReads(request);

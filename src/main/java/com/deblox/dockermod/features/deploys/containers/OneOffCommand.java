@@ -6,8 +6,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.server.rest.MessageField;
@@ -56,6 +60,15 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 				DockerFormat.texts(body.path("env")), body.path("entrypoint").asString(null),
 				body.path("user").asString(null), body.path("workdir").asString(null),
 				body.path("tty").asBoolean(false));
+	}
+
+	/** A second server on the files of a running one can destroy a database. */
+	public void checkBeside(ContainerSummary replica) {
+		if (this.command.isEmpty() && this.entrypoint == null && replica.status().equals("running")
+				&& replica.mounts().anyMatch(MountPoint::isWritable)) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "This would start the program of " + replica.name()
+					+ " a second time on the same data: name a command after the service");
+		}
 	}
 
 	/** Turns the spec of a replica into that of the one-off container with a name. */

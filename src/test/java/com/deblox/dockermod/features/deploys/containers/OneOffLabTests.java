@@ -67,7 +67,8 @@ class OneOffLabTests extends LabTests {
 	private Process startEndless() throws IOException {
 		Path out = this.folder.resolve("out");
 		Path err = this.folder.resolve("err");
-		Process run = Dockermod.start(this.client, out, err, "run", "-p", "shop", "-e", "V=one-off", "web");
+		Process run = Dockermod.start(this.client, out, err, "run", "-p", "shop", "-e", "V=one-off", "web", "sh", "-c",
+				"mkdir -p /www; echo $V >/www/index.html; httpd -h /www; echo starting $V; sleep 1000");
 		await(60).untilAsserted(
 				() -> assertThat(Files.readString(out) + Files.readString(err)).contains("starting one-off"));
 		return run;
@@ -93,6 +94,7 @@ class OneOffLabTests extends LabTests {
 		assertThat(piped.exit()).isEqualTo(7);
 		assertThat(shell("script -qec \"$RUN web tty\" /dev/null").output()).contains("/dev/pts/");
 		assertThat(shell("$RUN web missing").exit()).isNotZero();
+		assertThat(shell("$RUN web").output()).contains("a second time on the same data");
 		assertThat(shell("$RUN typo").output()).contains("name one of web");
 		awaitRemoval();
 
