@@ -102,6 +102,10 @@ public final class DockerModCommand implements Runnable {
 		line.setExecutionExceptionHandler((ex, command, result) -> reportFailure(ex));
 		line.setParameterExceptionHandler((ex, all) -> reportWrongUsage(ex));
 		line.setExecutionStrategy((parsed) -> {
+			if (this.options.hasContextOption() && isForThisHost(parsed)) {
+				return reportFailure(new CommandException(ExitStatus.USAGE,
+						"This command works on the host on which it runs: run it on a host of that cluster, without --context"));
+			}
 			this.owesNotice = ClusterNotice.isChange(parsed);
 			return new CommandLine.RunLast().execute(parsed);
 		});
@@ -110,6 +114,12 @@ public final class DockerModCommand implements Runnable {
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
 		return line;
+	}
+
+	private static boolean isForThisHost(CommandLine.ParseResult parsed) {
+		CommandLine last = parsed.asCommandLineList().getLast();
+		return !last.isUsageHelpRequested()
+				&& last.getCommandSpec().qualifiedName().matches("dockermod (cluster .+|backups( setup| disable)?)");
 	}
 
 	/** Skips the options that every command has, with their values. */

@@ -185,6 +185,9 @@ public final class ContextCommand implements Callable<Integer> {
 		if (closed != null && token == null) {
 			throw NodeClient.closed(closed, null);
 		}
+		if (this.folder != null && token != null) {
+			new DockerFolder(this.folder).checkTokenStaysWith(this.name, address, token);
+		}
 	}
 
 	private Path home() {

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -122,14 +125,72 @@ public record DockerFolder(Path path) {
 	public @Nullable DockerContext context(String name) {
 		Path meta = store("meta", name);
 		try {
-			String host = read(meta.resolve("meta.json")).at("/Endpoints/docker/Host").asString("");
-			return host.isEmpty() ? null
-					: DockerContext.of(name, host, Files.isDirectory(certificates(name)) ? certificates(name) : null,
-							read(meta.resolve(TOKEN_FILE)).path(host).asString(token()));
+			String host = hostIn(meta);
+			return host.isEmpty() ? null : DockerContext.of(name, host,
+					Files.isDirectory(certificates(name)) ? certificates(name) : null, tokenOf(name, host));
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED, "The context " + name + " in " + this.path
 					+ " cannot be read (" + ex.getMessage() + "): create it again", ex);
+		}
+	}
+
+	/** The token in {@code config.json} can be that of any context that needs one. */
+	private String tokenOf(String context, String host) throws IOException {
+		String kept = read(store("meta", context).resolve(TOKEN_FILE)).path(host).asString("");
+		if (!kept.isEmpty() || token().isEmpty()) {
+			return kept;
+		}
+		return otherHosts(context, host).stream().anyMatch((other) -> other.startsWith("tcp:")) ? "" : token();
+	}
+
+	/** Fails if docker would begin to send a token to the hosts of other contexts. */
+	void checkTokenStaysWith(String context, NodeAddress node, String token) {
+		try {
+			List<String> others = otherHosts(context, node.dockerHost());
+			if (!others.isEmpty() && !isSameToken(token(), token)) {
+				throw new CommandException(ExitStatus.USAGE,
+						"This context gets no client certificate, and docker would also send its token to the other contexts in "
+								+ this.path + " (" + String.join(", ", others)
+								+ "): name a folder of its own with --docker-config");
+			}
+		}
+		catch (IOException ex) {
+			throw failure("The contexts in " + this.path + " cannot be read", ex);
+		}
+	}
+
+	private List<String> otherHosts(String context, String host) throws IOException {
+		Path own = store("meta", context);
+		List<String> hosts = new ArrayList<>();
+		if (Files.isDirectory(own.resolveSibling(""))) {
+			try (Stream<Path> all = Files.list(own.resolveSibling(""))) {
+				for (Path meta : all.filter((each) -> !each.equals(own)).toList()) {
+					hosts.add(hostIn(meta));
+				}
+			}
+		}
+		hosts.removeAll(List.of("", host));
+		return hosts;
+	}
+
+	private static String hostIn(Path meta) throws IOException {
+		return read(meta.resolve("meta.json")).at("/Endpoints/docker/Host").asString("");
+	}
+
+	/** A renewed token counts as the same. */
+	public static boolean isSameToken(String one, String other) {
+		String id = SignedTokens.idIn(one);
+		return one.equals(other) || (id != null && id.equals(SignedTokens.idIn(other)));
+	}
+
+	/** Whether the client certificate in a folder was issued for a token. */
+	public static boolean hasCertificateOf(Path files, String token) {
+		try {
+			return keyOf(files, SignedTokens.idIn(token)) != null;
+		}
+		catch (IOException ex) {
+			throw failure("The certificate in " + files + " cannot be read", ex);
 		}
 	}
 

@@ -69,7 +69,7 @@ public final class LoginCommand implements Callable<Integer> {
 	public Integer call() {
 		CliEnvironment environment = this.parent.environment();
 		LoginFile file = new LoginFile(environment);
-		this.context = this.parent.options.contextToWrite(environment, false);
+		this.context = this.parent.options.contextToSignIn(environment);
 		if (this.context != null) {
 			ContextCommand.checkName(this.context);
 		}

@@ -155,7 +155,7 @@ public final class TokenCommand implements Runnable {
 		else if (folder != null) {
 			throw new CommandException(ExitStatus.USAGE, "--docker-config needs a context: name it with --context");
 		}
-		String old = this.parent.options.token(this.parent.environment());
+		String old = this.parent.options.tokenToRenew(this.parent.environment());
 		if (old == null || this.parent.options.address(this.parent.environment()).isSocket()) {
 			throw new CommandException(ExitStatus.USAGE, "A renewal needs the token, and a node's port: use "
 					+ "--token-file FILE and --node https://host:2376");

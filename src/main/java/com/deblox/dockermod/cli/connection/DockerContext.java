@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.access.DockerFolder;
 import com.deblox.dockermod.cli.access.Login;
 import com.deblox.dockermod.cli.access.LoginContext;
@@ -58,13 +59,22 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 					Objects.requireNonNullElse(environment.variable("DOCKER_HOST"), "unix://" + environment.socket()),
 					isTls ? tls : null, docker.token());
 		}
-		DockerContext found = docker.context(name);
-		if (found == null && environment.home() != null) {
-			found = folders.ownFolder().context(name);
-		}
+		DockerContext found = findInFolders(name, folders);
 		Login login = (found == null) ? new LoginFile(environment).find((each) -> each.target().context().equals(name))
 				: null;
 		return (login != null) ? new DockerContext(name, login.target().address(), null, null, null) : found;
+	}
+
+	private static @Nullable DockerContext findInFolders(String name, LoginContext folders) {
+		DockerContext ofDocker = new DockerFolder(folders.dockerConfig()).context(name);
+		DockerContext own = (folders.environment().home() != null) ? folders.ownFolder().context(name) : null;
+		if (ofDocker != null && own != null && !ofDocker.isAt(own.address())) {
+			throw new CommandException(ExitStatus.USAGE,
+					"The context " + name + " is " + ofDocker.address() + " in " + folders.dockerConfig() + ", but "
+							+ own.address() + " in " + folders.ownFolder().path()
+							+ ": remove one with 'docker --config FOLDER context rm " + name + "'");
+		}
+		return (ofDocker != null) ? ofDocker : own;
 	}
 
 	/** Returns the context that the docker command uses, if the user has chosen one. */
@@ -73,14 +83,28 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 			if (environment.variable("DOCKER_HOST") != null) {
 				return find(DEFAULT, environment);
 			}
-			String name = Objects.requireNonNullElseGet(environment.variable("DOCKER_CONTEXT"),
-					() -> new DockerFolder(new LoginContext(environment).dockerConfig()).currentContext());
-			return (name.isEmpty() || name.equals(DEFAULT)) ? null : find(name, environment);
+			DockerFolder docker = new DockerFolder(new LoginContext(environment).dockerConfig());
+			String name = Objects.requireNonNullElseGet(environment.variable("DOCKER_CONTEXT"), docker::currentContext);
+			if (name.isEmpty() || name.equals(DEFAULT)) {
+				return null;
+			}
+			DockerContext ofDocker = docker.context(name);
+			return (ofDocker != null) ? ofDocker : find(name, environment);
 		}
 		catch (CommandException ex) {
 			// it leads to no cluster, like the named pipe of Docker Desktop
 			return null;
 		}
+	}
+
+	boolean isAt(NodeAddress other) {
+		return this.address.dockerHost().equals(other.dockerHost());
+	}
+
+	/** Whether its credentials come from a token, or from a renewal of that token. */
+	boolean isMadeWith(String token) {
+		return (this.keys != null) ? DockerFolder.hasCertificateOf(this.keys, token)
+				: this.token != null && DockerFolder.isSameToken(this.token, token);
 	}
 
 	@Nullable ClusterIdentity probe(CliEnvironment environment) {

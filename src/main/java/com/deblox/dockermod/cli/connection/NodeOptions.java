@@ -152,6 +152,47 @@ public final class NodeOptions {
 		return name;
 	}
 
+	/**
+	 * Returns {@code --context} to a sign-in. Only {@code --node} gives it a new address.
+	 */
+	public @Nullable String contextToSignIn(CliEnvironment environment) {
+		String name = this.contextName;
+		if (name == null || this.node != null) {
+			return contextToWrite(environment, false);
+		}
+		DockerContext known = DockerContext.find(name, environment);
+		if (known == null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"There is no context " + name + " yet: name its node with --node, as in https://host-a:2376");
+		}
+		String variable = environment.variable(NODE);
+		NodeAddress other = (variable != null) ? NodeAddress.parse(variable, NODE) : known.address();
+		Login login = login(environment);
+		if (!known.isAt(other) && (login == null || !login.isAt(other))) {
+			throw new CommandException(ExitStatus.USAGE, NODE + " is " + other + ", which is not the context " + known
+					+ ": unset it, or give the context a new address with --node");
+		}
+		return name;
+	}
+
+	/** Returns the token to renew. A context takes only its own from the shell. */
+	public @Nullable String tokenToRenew(CliEnvironment environment) {
+		String token = token(environment);
+		DockerContext context = context(environment);
+		boolean isOfShell = this.tokenFile == null
+				&& (variable(environment, TOKEN) != null || variable(environment, TOKEN_FILE) != null);
+		if (token != null && context != null && isOfShell && !context.isMadeWith(token)) {
+			throw new CommandException(ExitStatus.USAGE,
+					"The context " + context + " was not created with the token in " + TOKEN + " or " + TOKEN_FILE
+							+ ": name its token with --token-file, or the token's node with --node");
+		}
+		return token;
+	}
+
+	public boolean hasContextOption() {
+		return this.contextName != null;
+	}
+
 	/** Whether an option names the node. */
 	public boolean isNamed() {
 		return this.node != null || this.contextName != null;

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -247,7 +248,7 @@ final class DeployFiles {
 		if (Stream.of(this.texts, this.outside, this.variables)
 			.flatMap((all) -> all.values().stream())
 			.anyMatch((text) -> text.contains("~"))) {
-			options.put("home", this.project.compose().environment().variable("HOME"));
+			options.put("home", Objects.toString(this.project.compose().environment().home(), null));
 		}
 		this.outside.forEach((name, text) -> options.withObjectProperty("outside").put(name, text));
 		this.proxies.forEachEntry((name, value) -> options.withObjectProperty("proxies").put(name, value.asString("")));

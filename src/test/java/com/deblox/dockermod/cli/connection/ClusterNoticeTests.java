@@ -120,11 +120,68 @@ class ClusterNoticeTests {
 	void eachContextKeepsItsToken() throws IOException {
 		this.laptop.program("docker", "");
 		this.laptop.variables.put("DOCKERMOD_TOKEN", "first");
-		this.laptop.succeed("context stage --node " + this.staging.url() + " --docker-config "
-				+ this.laptop.home.resolve(".docker"));
-		new DockerFolder(this.laptop.home.resolve(".docker")).writeToken("second");
-		this.laptop.succeed(CHANGE);
+		this.laptop.context(".dockermod", "own", this.staging.url());
+		this.laptop.succeed("context own --node " + this.staging.url());
+		new DockerFolder(this.laptop.home.resolve(".dockermod")).writeToken("second");
+		this.laptop.succeed(CHANGE + " --context own");
 		assertToken(this.staging, "first");
+	}
+
+	@Test
+	void contextOfOlderVersionGetsTheTokenOfItsFolderOnlyIfItIsAlone() throws IOException {
+		this.laptop.context(".dockermod", "one", this.staging.url());
+		new DockerFolder(this.laptop.home.resolve(".dockermod")).writeToken("shared");
+		this.laptop.succeed(CHANGE + " --context one");
+		assertToken(this.staging, "shared");
+		this.laptop.context(".dockermod", "two", this.production.url());
+		this.laptop.succeed(CHANGE + " --context one");
+		assertThat(this.staging.headers.getLast()).doesNotContainKey("Authorization");
+	}
+
+	@Test
+	void contextPutsNoNewTokenBesideOtherContexts() throws IOException {
+		this.laptop.program("docker", "");
+		this.laptop.variables.put("DOCKERMOD_TOKEN", "first");
+		DockerFolder folder = new DockerFolder(this.laptop.home.resolve(".docker"));
+		String create = "context stage --node " + this.staging.url() + " --docker-config " + folder.path();
+		assertThat(this.laptop.run(create)).isEqualTo(2);
+		assertThat(folder.token()).isEmpty();
+		folder.writeToken("first");
+		this.laptop.succeed(create);
+	}
+
+	@Test
+	void contextWithTwoAddressesIsRefused() throws IOException {
+		this.laptop.context(".dockermod", "stage", this.staging.url());
+		this.laptop.succeed(CHANGE + " --context stage");
+		this.laptop.context(".dockermod", "stage", this.production.url());
+		assertThat(this.laptop.run(CHANGE + " --context stage")).isEqualTo(2);
+		assertThat(this.laptop.err).contains(this.staging.url(), this.production.url());
+		assertThat(this.laptop.succeed(CHANGE)).startsWith("Cluster: staging ");
+	}
+
+	@Test
+	void loginGivesAContextNoAddressOfAnotherCluster() {
+		this.laptop.succeed("login --node " + this.production.url());
+		assertThat(this.laptop.run("login --context new")).isEqualTo(2);
+		this.laptop.variables.put("DOCKERMOD_NODE", this.production.url());
+		assertThat(this.laptop.run("login --context stage")).isEqualTo(2);
+		this.laptop.succeed("login --context live");
+	}
+
+	@Test
+	void renewSendsAContextNoOtherTokenOfTheShell() {
+		this.laptop.variables.put("DOCKERMOD_TOKEN", "of-production");
+		assertThat(this.laptop.run("--context stage token renew")).isEqualTo(2);
+		assertThat(this.staging.requests).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cluster leave --dry-run", "cluster invite", "backups", "backups setup a --dry-run",
+			"backups disable --dry-run" })
+	void commandForThisHostRefusesAContext(String words) {
+		assertThat(this.laptop.run("--context live " + words + " --directory " + this.laptop.home)).isEqualTo(2);
+		assertThat(this.laptop.err).contains("without --context");
 	}
 
 	@Test

@@ -92,6 +92,11 @@ class ContextsTests {
 			user.succeed("context stage --token-file C:\\keys\\dana.token --node " + tls);
 			assertThat(user.succeed("token renew --context stage --token-file C:\\keys\\dana.token"))
 				.contains("C:\\Users\\Dana Lee\\.dockermod");
+			assertThat(user.run("token renew --context stage")).isEqualTo(2);
+			user.variables.remove("DOCKERMOD_TOKEN");
+			user.variables.put("DOCKERMOD_TOKEN_FILE", "C:\\keys\\dana.token");
+			user.succeed("token renew --context stage");
+			user.variables.put("DOCKERMOD_TOKEN", ADMIN);
 			assertThat(user.run("--context stage token create eve")).isOne();
 			assertThat(user.err).startsWith("Cluster: staging at " + tls + " (context stage)\ndana has the role user");
 			user.variables.put("DOCKER_CONTEXT", "stage");

@@ -45,7 +45,11 @@ final class Laptop implements AutoCloseable {
 	}
 
 	void context(String name, String host) throws IOException {
-		write(".docker/contexts/meta/" + Sha256.hex(name) + "/meta.json",
+		context(".docker", name, host);
+	}
+
+	void context(String folder, String name, String host) throws IOException {
+		write(folder + "/contexts/meta/" + Sha256.hex(name) + "/meta.json",
 				"{\"Endpoints\": {\"docker\": {\"Host\": \"" + host.replace("http:", "tcp:") + "\"}}}");
 	}
 

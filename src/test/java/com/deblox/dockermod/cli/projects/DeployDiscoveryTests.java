@@ -93,6 +93,14 @@ class DeployDiscoveryTests {
 	}
 
 	@Test
+	void deploySendsTheHomeFolderAsAPath() throws IOException {
+		this.user.write("compose.yaml", "services: {web: {image: x, command: ls ~}}");
+		this.user.variables.put("HOME", this.user.project + "/");
+		assertThat(this.user.deploy("--no-build").status()).isZero();
+		assertThat(this.user.sent("/options/home").asString()).isEqualTo(this.user.project.toString());
+	}
+
+	@Test
 	void findWhenBelowTheProjectSearchesUpwards() throws IOException {
 		this.user.write("docker-compose.yml", "name: ${NAME}\nservices: {web: {image: x}}");
 		this.user.write(".env", "NAME=blog\nCOMPOSE_PROFILES=a, b");

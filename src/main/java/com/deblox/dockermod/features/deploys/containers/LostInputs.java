@@ -1,25 +1,26 @@
 package com.deblox.dockermod.features.deploys.containers;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
-import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.DeployInputs;
-import com.deblox.dockermod.features.compose.ModelSecrets;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Compares a deployed container with the one that a client's compose would create. */
 public record LostInputs(ProjectContainers containers, ProjectPlaces places, DeployHistory history,
@@ -31,25 +32,35 @@ public record LostInputs(ProjectContainers containers, ProjectPlaces places, Dep
 		if (old == null) {
 			return List.of();
 		}
-		// a user can write the id of any secret into a label
-		List<Secret> own = this.secrets.of(old)
-			.filter((secret) -> context.caller().owns(secret.name().owner()))
-			.toList();
-		List<String> ofShell = this.history.of(this.places.projectOf(old))
+		ProjectId project = this.places.projectOf(old);
+		Map<String, String> files = this.history.of(project).stream().findFirst().map(Deploy::files).orElse(Map.of());
+		// a container loses its label when a client's compose supplies the values
+		Stream<Secret> candidates = old.hasLabel(Labels.SECRETS) ? this.secrets.of(old) : this.secrets
+			.of(project.owner(), project.name())
+			.values()
 			.stream()
-			.limit(1)
-			.flatMap((deploy) -> DeployOptions.of(deploy.files()).variables().values().stream())
-			.toList();
-		return compare(old, replacement, own, ofShell);
+			.filter((secret) -> files.values().stream().anyMatch((text) -> text.contains(secret.name().name())));
+		// a user can write the id of any secret into a label
+		List<Secret> own = candidates.filter((secret) -> context.caller().owns(secret.name().owner())).toList();
+		JsonNode image = own.isEmpty() ? MissingNode.getInstance()
+				: this.containers.client(context).findImageOf(old).config();
+		return compare(old, image, replacement, own, List.copyOf(DeployOptions.of(files).variables().values()));
 	}
 
-	static List<String> compare(ContainerDetails old, CreateRequest replacement, List<Secret> secrets,
+	static List<String> compare(ContainerDetails old, JsonNode image, CreateRequest replacement, List<Secret> secrets,
 			List<String> ofShell) {
+		SpecTexts before = SpecTexts.of(old.config(), old.settings(), image);
+		SpecTexts after = SpecTexts.of(replacement.json(), replacement.settings(), MissingNode.getInstance());
+		List<String> values = Stream
+			.concat(ofShell.stream(), secrets.stream().flatMap((secret) -> Stream.ofNullable(secret.text())))
+			.toList();
+		// before a network changes, the replacement is not known yet
+		SpecTexts emptied = replacement.json().isMissingNode() ? before : before.emptiedIn(after, values);
 		return Stream
 			.of(secrets.stream()
-				.filter((secret) -> !keeps(secret.text(), old, replacement))
-				.map((secret) -> "the secret " + secret.name().name()),
-					emptiedVariables(old, replacement, ofShell).map((name) -> "the value of " + name),
+				.filter((secret) -> old.hasLabel(Labels.SECRETS) ? !keeps(before.containing(secret.text()), after)
+						: !emptied.containing(secret.text()).isEmpty())
+				.map((secret) -> "the secret " + secret.name().name()), before.emptiedIn(after, ofShell).places(),
 					lostFiles(old, replacement).map((mount) -> "the mount " + mount.target()))
 			.flatMap(Function.identity())
 			.toList();
@@ -59,33 +70,8 @@ public record LostInputs(ProjectContainers containers, ProjectPlaces places, Dep
 	 * Whether the client has supplied the value of a secret by itself. A spec does not
 	 * show that for one that is only in a file.
 	 */
-	private static boolean keeps(@Nullable String value, ContainerDetails old, CreateRequest replacement) {
-		List<String> uses = texts(old.config(), old.settings())
-			.filter((text) -> value != null && text.contains(value) && !text.startsWith(ModelSecrets.SALT + "="))
-			.toList();
-		return !uses.isEmpty() && texts(replacement.json(), replacement.settings()).toList().containsAll(uses);
-	}
-
-	private static Stream<String> texts(JsonNode config, HostConfig settings) {
-		return Stream
-			.of(config.path("Env"), config.path("Cmd"), config.path("Entrypoint"), config.at("/Healthcheck/Test"),
-					settings.json().at("/LogConfig/Config"))
-			.flatMap(JsonNode::valueStream)
-			.map((text) -> text.asString(""));
-	}
-
-	/**
-	 * Another value is an ordinary change, and so is a variable that the file has lost.
-	 */
-	private static Stream<String> emptiedVariables(ContainerDetails old, CreateRequest replacement,
-			List<String> ofShell) {
-		Set<String> wanted = Set.copyOf(replacement.env());
-		return new CreateRequest(old.config()).env()
-			.stream()
-			.map((entry) -> entry.split("=", 2))
-			.filter((parts) -> parts.length == 2 && !parts[1].isEmpty() && ofShell.contains(parts[1]))
-			.map((parts) -> parts[0])
-			.filter((name) -> wanted.contains(name) || wanted.contains(name + "="));
+	private static boolean keeps(List<SpecTexts.Text> uses, SpecTexts replacement) {
+		return !uses.isEmpty() && replacement.texts().containsAll(uses);
 	}
 
 	private static Stream<MountRequest> lostFiles(ContainerDetails old, CreateRequest replacement) {
