@@ -127,7 +127,9 @@ class PackageLabTests {
 	@Test
 	@Order(6)
 	void doctorWhenUserCannotReadSettingsSaysSo() {
-		assertThat(this.host.run("cd /tmp && dockermod doctor")).startsWith("No problems found");
+		// Debian 12 has no compose plugin
+		assertThat(this.host.tried("cd /tmp && dockermod doctor")).contains("does not have the program docker compose",
+				"Errors: 0, warnings: 1;", "status 4");
 		assertThat(this.host.tried("runuser -u nobody -g docker -- dockermod doctor"))
 			.contains("WARNING  /etc/dockermod cannot be read by this user", "Fix: sudo dockermod doctor", "status 4");
 	}

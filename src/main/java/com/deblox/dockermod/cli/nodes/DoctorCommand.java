@@ -53,6 +53,7 @@ import tools.jackson.databind.node.ObjectNode;
 				"- a provider for the sign-in that a node cannot use, or that differs between the nodes",
 				"- users without limits, and limits that differ between the nodes",
 				"- hosts without userns-remap, where root in a user's container is root on the host",
+				"- hosts that lack what deploys need: compose 2.26, Perl or Landlock",
 				"- hosts that cannot run the builder of a user, or whose builders lack a proxy, a CA or their node",
 				"- hosts where overlay networks do not work: a missing capability, program or kernel "
 						+ "module, a route that overlaps a subnet, a closed UDP port, a forward policy that drops, "

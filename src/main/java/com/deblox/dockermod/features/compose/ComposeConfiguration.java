@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ComposeProperties.class)
-@Import(ComposeCalls.class)
+@Import({ ComposeCalls.class, ComposeCheck.class })
 class ComposeConfiguration {
 
 	@Bean

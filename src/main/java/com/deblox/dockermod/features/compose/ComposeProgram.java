@@ -43,7 +43,7 @@ public final class ComposeProgram {
 
 	private static final int LONGEST_OUTPUT = 1024 * 1024;
 
-	private static final int NO_SANDBOX = 126;
+	static final int NO_SANDBOX = 126;
 
 	private static final Duration READING_TIME = Duration.ofSeconds(15);
 
@@ -79,8 +79,7 @@ public final class ComposeProgram {
 			int status = process.waitFor();
 			String messages = errors.join().strip();
 			if (status == NO_SANDBOX) {
-				throw unavailable("cannot run compose in a sandbox (" + messages
-						+ "): it needs Linux 5.13 or later, with landlock in /sys/kernel/security/lsm");
+				throw withoutSandbox(messages);
 			}
 			// a higher status means that a signal killed the program
 			if (status > NO_SANDBOX || messages.contains("fatal error: ")) {
@@ -149,6 +148,11 @@ public final class ComposeProgram {
 			.orElseThrow(() -> unavailable("does not have the program docker compose. Install it there: "
 					+ "'apt install docker-compose-plugin' with Docker's packages, 'apt install docker-compose' on Debian 13, or "
 					+ "'apt install docker-compose-v2' on Ubuntu. The setting dockermod.compose.program can name another file"));
+	}
+
+	EngineException withoutSandbox(String messages) {
+		return unavailable("cannot run compose in a sandbox (" + messages
+				+ "): it needs Linux 5.13 or later, with landlock in /sys/kernel/security/lsm");
 	}
 
 	private EngineException unavailable(String reason) {

@@ -17,7 +17,7 @@
 @ApplicationModule(id = "compose",
 		allowedDependencies = { "bytes", "capacity", "docker", "engine", "index", "labels", "linux", "membership",
 				"placement", "projectfiles", "projects", "routing", "settings", "web", "formats", "snapshots",
-				"secrets" })
+				"secrets", "findings" })
 @NullMarked
 package com.deblox.dockermod.features.compose;
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.linux.FirewallKind;
 import com.deblox.dockermod.base.linux.FirewallRule;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.features.compose.ComposeCheck;
 import com.deblox.dockermod.features.oidc.ProviderCheck;
 import com.deblox.dockermod.features.overlay.OverlayCheck;
 
@@ -152,6 +153,7 @@ final class Diagnosis {
 
 	private void features(NodeReport node) {
 		this.findings.addAll(OverlayCheck.findings(node.node(), node.overlays()));
+		this.findings.addAll(ComposeCheck.findings(node.node(), node.compose()));
 		this.findings.addAll(ProviderCheck.findings(node.node(), node.signIn()));
 	}
 

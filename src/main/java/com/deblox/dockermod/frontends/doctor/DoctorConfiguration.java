@@ -19,6 +19,7 @@ import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.templates.Templates;
 import com.deblox.dockermod.core.tokens.HasUsers;
 import com.deblox.dockermod.features.builds.BuildersCheck;
+import com.deblox.dockermod.features.compose.ComposeCheck;
 import com.deblox.dockermod.features.failover.FailoverCheck;
 import com.deblox.dockermod.features.ingress.SiteCheck;
 import com.deblox.dockermod.features.limits.LimitsCheck;
@@ -60,10 +61,16 @@ class DoctorConfiguration {
 	}
 
 	@Bean
+	SelfCheck.FeatureChecks hostFeatures(OverlayCheck overlays, ComposeCheck compose) {
+		return new SelfCheck.FeatureChecks(overlays::findProblems, compose::findProblem);
+	}
+
+	@Bean
 	SelfCheck selfCheck(Nodes nodes, IdentityGuard identity, DaemonMonitor engine, Templates templates,
-			HazelcastInstance hazelcast, Clock clock, SelfCheck.SecurityChecks rights, OverlayCheck overlays) {
+			HazelcastInstance hazelcast, Clock clock, SelfCheck.SecurityChecks rights,
+			SelfCheck.FeatureChecks features) {
 		return new SelfCheck(ProgramVersion.current(), nodes, identity, engine::info, templates, hazelcast, clock,
-				rights, overlays::findProblems);
+				rights, features);
 	}
 
 	@Bean

@@ -39,11 +39,12 @@ import org.springframework.beans.factory.annotation.Autowired;
  * @param signIn the result of its check of the sign-in provider; empty without a provider
  * @param tls why its TLS port is closed although its settings enable it
  * @param firewall the firewall of its host
+ * @param compose why its host cannot run compose for a deploy
  */
 record NodeReport(String node, String member, String version, String engineId, String conflict, Instant clock,
 		Duration busy, Map<String, String> templates, List<String> unreadable, Map<String, String> unreachable,
 		boolean sharesRoot, Map<String, String> openTo, List<String> overlays, Map<String, String> signIn, String tls,
-		FirewallKind firewall) {
+		FirewallKind firewall, String compose) {
 
 	/**
 	 * Serializes a report for Hazelcast.
@@ -60,7 +61,8 @@ record NodeReport(String node, String member, String version, String engineId, S
 					reader.readBoolean("sharesRoot"), CompactFields.mapIfThere(reader, "openTo"),
 					CompactFields.isThere(reader, "overlays") ? CompactFields.list(reader, "overlays") : List.of(),
 					CompactFields.mapIfThere(reader, "signIn"), CompactFields.textIfThere(reader, "tls"),
-					FirewallKind.named(CompactFields.textIfThere(reader, "firewall")));
+					FirewallKind.named(CompactFields.textIfThere(reader, "firewall")),
+					CompactFields.textIfThere(reader, "compose"));
 		}
 
 		@Override
@@ -81,6 +83,7 @@ record NodeReport(String node, String member, String version, String engineId, S
 			CompactFields.map(writer, "signIn", nodeReport.signIn());
 			writer.writeString("tls", nodeReport.tls());
 			writer.writeString("firewall", nodeReport.firewall().name());
+			writer.writeString("compose", nodeReport.compose());
 		}
 
 		@Override

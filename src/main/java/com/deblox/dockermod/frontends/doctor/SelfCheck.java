@@ -43,11 +43,11 @@ final class SelfCheck {
 
 	private final SecurityChecks rights;
 
-	private final Supplier<List<String>> overlays;
+	private final FeatureChecks features;
 
 	SelfCheck(String version, Nodes nodes, IdentityGuard identity, Supplier<@Nullable DaemonInfo> engine,
 			Templates templates, HazelcastInstance hazelcast, Clock clock, SecurityChecks rights,
-			Supplier<List<String>> overlays) {
+			FeatureChecks features) {
 		this.version = version;
 		this.nodes = nodes;
 		this.identity = identity;
@@ -56,7 +56,7 @@ final class SelfCheck {
 		this.hazelcast = hazelcast;
 		this.clock = clock;
 		this.rights = rights;
-		this.overlays = overlays;
+		this.features = features;
 	}
 
 	void open(TaskHandlers handlers) {
@@ -69,19 +69,22 @@ final class SelfCheck {
 		Address member = this.hazelcast.getCluster().getLocalMember().getAddress();
 		DaemonInfo engine = this.engine.get();
 		TemplateDigests digests = TemplateDigests.of(this.templates);
-		CompletableFuture<List<String>> overlays = CompletableFuture.supplyAsync(this.overlays,
+		CompletableFuture<List<String>> overlays = CompletableFuture.supplyAsync(this.features.overlays(),
 				Thread::startVirtualThread);
 		CompletableFuture<Map<String, String>> signIn = CompletableFuture.supplyAsync(this.rights.signIn(),
+				Thread::startVirtualThread);
+		CompletableFuture<String> compose = CompletableFuture.supplyAsync(this.features.compose(),
 				Thread::startVirtualThread);
 		Map<String, String> unreachable = PortProbe.failures(others());
 		// the clock must be read after all waits
 		List<String> overlayProblems = overlays.join();
 		Map<String, String> provider = signIn.join();
+		String composeProblem = compose.join();
 		return new NodeReport(this.nodes.self().value(), member.getHost() + ":" + member.getPort(), this.version,
 				(engine != null) ? engine.id() : "", conflict(), this.clock.instant(),
 				Duration.ofNanos(System.nanoTime() - start), digests.byName(), digests.unreadable(), unreachable,
 				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get(), overlayProblems, provider,
-				this.rights.tls().get(), FirewallKind.ofThisHost());
+				this.rights.tls().get(), FirewallKind.ofThisHost(), composeProblem);
 	}
 
 	private Map<String, String> others() {
@@ -102,6 +105,16 @@ final class SelfCheck {
 		catch (EngineException ex) {
 			return ex.getMessage();
 		}
+	}
+
+	/**
+	 * Examines whether this host has what features need.
+	 *
+	 * @param overlays the problems of networks that span hosts
+	 * @param compose why the host cannot deploy, or an empty text
+	 */
+	record FeatureChecks(Supplier<List<String>> overlays, Supplier<String> compose) {
+
 	}
 
 	/**

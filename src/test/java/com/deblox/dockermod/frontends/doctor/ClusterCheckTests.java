@@ -71,7 +71,7 @@ class ClusterCheckTests {
 	private static NodeReport checkup(Instant clock, Duration busy) {
 		return new NodeReport("node1", "127.0.0.1:5701", "2.0.0", "", "", clock, busy, Map.of("a", "b"),
 				List.of("sentence"), Map.of("node2", "10.0.0.2:5700 (no)"), true, Map.of(), List.of(), Map.of(), "",
-				FirewallKind.NFTABLES);
+				FirewallKind.NFTABLES, "no compose");
 	}
 
 	@Test

@@ -31,7 +31,7 @@ class DiagnosisTests {
 	private static NodeReport well(String node) {
 		return new NodeReport(node, "10.0.0.1:5701", "2.0.0", "engine-of-" + node, "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "",
-				FirewallKind.NFTABLES);
+				FirewallKind.NFTABLES, "");
 	}
 
 	private static Answer answer(NodeReport nodeReport) {
@@ -58,7 +58,7 @@ class DiagnosisTests {
 		NodeReport cut = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of("issuer",
 						"https://login.invalid", "problem", "the provider cannot be reached", "remedy", "check it"),
-				"", FirewallKind.NFTABLES);
+				"", FirewallKind.NFTABLES, "");
 		assertThat(of(answer(well("node1")), answer(cut))).extracting(Finding::what)
 			.containsExactly("On node2, the provider cannot be reached",
 					"The nodes have different providers for the sign-in: https://login.invalid on node2; none on node1");
@@ -102,7 +102,7 @@ class DiagnosisTests {
 		NodeReport name = new NodeReport("node1", "10.0.0.2:5701", "2.0.0", "e",
 				"This node does not serve: its name, node1, is that of the node at 10.0.0.1:5701, which was here first. Give one of them another name with dockermod.node.name",
 				NOW, Duration.ZERO, Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(),
-				"", FirewallKind.NFTABLES);
+				"", FirewallKind.NFTABLES, "");
 		Finding twice = only(of(answer(well("node1")), answer(name)));
 		assertThat(twice.check()).isEqualTo("identity");
 		assertThat(twice.what()).startsWith("At 10.0.0.2:5701: This node does not serve: its name");
@@ -110,7 +110,7 @@ class DiagnosisTests {
 		NodeReport engine = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e",
 				"This node does not serve: its Docker engine (id e) is that of node1 at 10.0.0.1, which is lost: rm /var/lib/docker/engine-id",
 				NOW, Duration.ZERO, Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(),
-				"", FirewallKind.NFTABLES);
+				"", FirewallKind.NFTABLES, "");
 		assertThat(only(of(answer(well("node1")), answer(engine))).fix())
 			.isEqualTo("at 10.0.0.2: rm /var/lib/docker/engine-id");
 	}
@@ -119,7 +119,7 @@ class DiagnosisTests {
 	void diagnoseWhenUsersShareRootFindsWarning() {
 		NodeReport shared = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), true, Map.of(), List.of(), Map.of(), "",
-				FirewallKind.NFTABLES);
+				FirewallKind.NFTABLES, "");
 		Finding finding = only(of(answer(well("node1")), answer(shared)));
 		assertThat(finding.severity()).isEqualTo(Severity.WARNING);
 		assertThat(finding.fix()).contains("node2", "userns-remap");
@@ -129,7 +129,7 @@ class DiagnosisTests {
 	void diagnoseWhenPortForTlsIsTakenFindsWarning() {
 		NodeReport closed = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(),
-				"cannot open port 2376", FirewallKind.NFTABLES);
+				"cannot open port 2376", FirewallKind.NFTABLES, "");
 		Finding finding = only(of(answer(well("node1")), answer(closed)));
 		assertThat(finding.severity()).isEqualTo(Severity.WARNING);
 		assertThat(finding.what()).isEqualTo("node2 cannot open port 2376");
@@ -140,7 +140,7 @@ class DiagnosisTests {
 	void diagnoseWhenNodeIsOpenToAProgramFindsWarning() {
 		NodeReport open = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of("every user", "chmod o-rw docker.sock"),
-				List.of(), Map.of(), "", FirewallKind.NFTABLES);
+				List.of(), Map.of(), "", FirewallKind.NFTABLES, "");
 		Finding finding = only(of(answer(well("node1")), answer(open)));
 		assertThat(finding.severity()).isEqualTo(Severity.WARNING);
 		assertThat(finding.what()).isEqualTo("On node2, every user can use the node without a token");
@@ -151,7 +151,7 @@ class DiagnosisTests {
 	void diagnoseWhenPeerIsUnreachableFindsErrorOfOtherNode() {
 		NodeReport cut = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of("node1", "10.0.0.1:5700 (Connect timed out)"), false, Map.of(),
-				List.of(), Map.of(), "", FirewallKind.NFTABLES);
+				List.of(), Map.of(), "", FirewallKind.NFTABLES, "");
 		Finding finding = only(of(answer(well("node1")), answer(cut)));
 		assertThat(finding.what()).isEqualTo("node2 cannot connect to node1 at 10.0.0.1:5700 (Connect timed out)");
 		assertThat(finding.fix()).contains("dockermod.members.interface",
@@ -162,7 +162,7 @@ class DiagnosisTests {
 	void templatesThatDifferOrAreMissingAreNamedWithWhoHasWhich() {
 		NodeReport other = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "def", "web", "123"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "",
-				FirewallKind.NFTABLES);
+				FirewallKind.NFTABLES, "");
 		List<Finding> findings = of(answer(well("node1")), answer(other));
 		assertThat(findings).extracting(Finding::what)
 			.containsExactly("The template test is not the same everywhere: abc on node1; def on node2",
@@ -173,7 +173,7 @@ class DiagnosisTests {
 	void diagnoseWhenTemplateIsUnreadableFindsErrorOfItsNode() {
 		NodeReport broken = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of("The template file web.json is not JSON: line 3 has a trailing comma"),
-				Map.of(), false, Map.of(), List.of(), Map.of(), "", FirewallKind.NFTABLES);
+				Map.of(), false, Map.of(), List.of(), Map.of(), "", FirewallKind.NFTABLES, "");
 		Finding finding = only(of(answer(well("node1")), answer(broken)));
 		assertThat(finding.severity()).isEqualTo(Severity.ERROR);
 		assertThat(finding.what()).contains("On node2", "web.json", "line 3");
@@ -183,7 +183,7 @@ class DiagnosisTests {
 	void versionsThatDifferAreAWarning() {
 		NodeReport old = new NodeReport("node2", "10.0.0.2:5701", "1.9.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "",
-				FirewallKind.NFTABLES);
+				FirewallKind.NFTABLES, "");
 		assertThat(only(of(answer(well("node1")), answer(old))).what()).contains("1.9.0 on node2; 2.0.0 on node1");
 	}
 

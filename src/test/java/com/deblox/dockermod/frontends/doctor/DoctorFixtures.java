@@ -30,7 +30,8 @@ public final class DoctorFixtures {
 	public static ClusterCheck on(TestNode node) {
 		new SelfCheck("1.2.3", node.nodes, node.identity, () -> null, new Templates(Path.of("templates")),
 				node.hazelcast, Clock.systemUTC(),
-				new SelfCheck.SecurityChecks(() -> false, Map::of, Map::of, () -> ""), List::of)
+				new SelfCheck.SecurityChecks(() -> false, Map::of, Map::of, () -> ""),
+				new SelfCheck.FeatureChecks(List::of, () -> ""))
 			.open(node.handlers);
 		return new ClusterCheck(node.nodes, ImageFixtures.index(), List::of, node.hazelcast, Clock.systemUTC());
 	}
