@@ -8,7 +8,7 @@
 spawn() {
   local host=$1 folder=$2 name=$3
   shift 3
-  setsid env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY -C "$folder" DOCKERMOD_LAB_PART="$LAB/$host" \
+  setsid env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY -C "$folder" DOCKERMOD_LAB_PART="$MARK/$host" \
     nsenter --net="$(netns_file "$host")" unshare --uts \
     bash -c 'hostname "$0" && exec "$@"' "$host" "$@" </dev/null >>"$folder/$name.log" 2>&1 9>&- &
   remember_process $! "$folder/$name.pid"
@@ -73,7 +73,7 @@ at_once() {
 pids_of() {
   local part=$1 folder
   {
-    grep -lszx "DOCKERMOD_LAB_PART=$LAB/$part" /proc/[0-9]*/environ | cut -d/ -f3 || true
+    grep -lszx "DOCKERMOD_LAB_PART=$MARK/$part" /proc/[0-9]*/environ | cut -d/ -f3 || true
     ip netns pids "$(netns_of "$part")" 2>/dev/null || true
     for folder in $(cgroups_of "$part"); do
       find "$folder" -name cgroup.procs -exec cat {} + 2>/dev/null || true

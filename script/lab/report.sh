@@ -81,9 +81,13 @@ print_access() {
   for host in $(host_names); do
     if node_is_ready "$host" >/dev/null 2>&1; then
       address=$(address_of "$host"):8080
+      if [[ -n ${DOCKERMOD_LAB_CONTAINED-} ]]; then
+        address=127.0.0.1:$DOCKERMOD_LAB_PORT
+        [[ $host == node1 ]] || say "The web UI needs node1, which is not ready: script/cluster up repairs it."
+      fi
       say "The web UI:           http://$address/ui/"
-      say "The token for it:     cat $TOKEN_FILE"
-      say "The docker command:   export DOCKER_HOST=unix://$(node_socket "$host")"
+      say "The token for it:     script/cluster token"
+      [[ -n ${DOCKERMOD_LAB_CONTAINED-} ]] || say "The docker command:   export DOCKER_HOST=unix://$(node_socket "$host")"
       if tunnel=$(ssh_tunnel "$address"); then
         say
         say "Only this machine reaches the address of the page. On your own machine, run this command, and open http://localhost:8080/ui/:"
@@ -126,10 +130,10 @@ print_first_steps() {
   print_access
   cat <<END
 
-After this export, try:
+Try:
 
-  docker run -d --name web busybox httpd -f
-  docker ps
+  script/cluster docker run -d --name web busybox httpd -f
+  script/cluster docker ps
 
 script/cluster shell node1   opens a shell on the first host, with docker compose, buildx and dockermod
 script/cluster status        prints these addresses again

@@ -6,6 +6,9 @@ LAB=${DOCKERMOD_LAB:-dm}
 # The name is a part of the names of links, which the kernel limits to 15 characters.
 [[ $LAB =~ ^[a-z]{1,8}[1-9]?$ ]] || die "DOCKERMOD_LAB is '$LAB'; use one to eight lower-case letters, and at most one digit after them."
 
+# Marks the lab's processes. A machine also sees those in its containers, and must not take them for those of its own lab.
+MARK=$LAB${DOCKERMOD_LAB_CONTAINED:+-contained}
+
 case $LAB in
   dm) SUBNET=10.77.0 ;;
   dmt) SUBNET=10.78.0 ;;
