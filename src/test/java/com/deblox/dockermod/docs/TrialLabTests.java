@@ -22,7 +22,7 @@ class TrialLabTests extends LabTests {
 
 	private static final String PREPARE = """
 			base=$(src/test/resources/docs/trial-base.sh)
-			tar -C "$base" -c . | docker -H "$2" import --change "ENV DOCKERMOD_LAB_BUILT=1 DOCKERMOD_LAB_SHORT_LIVED=1" \
+			tar -C "$base" --exclude=jmods -c . | docker -H "$2" import --change "ENV DOCKERMOD_LAB_BUILT=1 DOCKERMOD_LAB_SHORT_LIVED=1" \
 				--change "ENV DOCKERMOD_LAB_NO_CACHE=${DOCKERMOD_LAB_NO_CACHE-}" - debian:13-slim
 			mkdir "$1/my clone" "$1/.docker"
 			cp -r --parents .dockerignore script src/main/dist templates target/dockermod.jar "$1/my clone"
