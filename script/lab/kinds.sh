@@ -82,7 +82,7 @@ table inet firewall {
     ct state established,related accept
     iif lo accept
     meta l4proto { icmp, ipv6-icmp } accept
-    tcp dport { 2375, 2376, 8080 } accept
+    tcp dport { 22, 2375, 2376, 8080 } accept
     udp dport 54327 accept
     include "$CLONE/src/main/dist/firewall/nftables.conf"
   }

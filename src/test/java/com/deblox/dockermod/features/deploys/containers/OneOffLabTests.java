@@ -84,6 +84,7 @@ class OneOffLabTests extends LabTests {
 		deploy("node3", """
 				    volumes: ['./site.conf:/site.conf:ro', /data]
 				    configs: [inline]
+				    mem_limit: 512m
 				    ports: ['80']
 				configs: {inline: {content: config}}
 				networks: {default: {labels: {dockermod.placement: spread}}}
