@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -154,7 +155,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, Registri
 		}
 		DataHost self = order.unpacked().host();
 		boolean isSaved = isSaved(container, order);
-		String image = isSaved ? ImageFiles.load(container.imageId(), order.unpacked())
+		String image = isSaved ? load(container, order)
 				: container.digests().stream().filter((each) -> pull(each, self.name())).findFirst().orElse(null);
 		if (image == null) {
 			// as for an image that an earlier deploy has built
@@ -173,6 +174,19 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, Registri
 		String tag = named.isEmpty() ? name.tag() : ProjectStarts.keptTag(self.client().image(image).id());
 		self.client().post(DockerPath.of("images", image, "tag").with("repo", name.name()).with("tag", tag), null);
 		return named.isEmpty() ? container.image() : name.name() + ":" + tag;
+	}
+
+	/** One image must not keep the data of the other services from coming back. */
+	private static @Nullable String load(SavedContainer container, RestoreOrder order) {
+		try {
+			return ImageFiles.load(container.imageId(), order.unpacked());
+		}
+		catch (DaemonError ex) {
+			order.report()
+				.warn(order.unpacked().host().name() + " cannot load the archive's image " + container.image() + ": "
+						+ ex.getMessage());
+			return null;
+		}
 	}
 
 	/** Asks all hosts for an image. */

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -85,6 +86,7 @@ final class ImageFiles extends ProducedStream {
 	/**
 	 * Gives a helper's host an image of the archive that it has unpacked, and returns the
 	 * id that it has there.
+	 * @throws DaemonError if the daemon refuses it
 	 */
 	static String load(String id, HelperContainer unpacked) {
 		try (HelperCommand tar = unpacked.open(List.of(tree(id)), "dump");
@@ -93,8 +95,7 @@ final class ImageFiles extends ProducedStream {
 			PullResponse.Progress progress = PullResponse.read(response.body());
 			String loaded = progress.loadedId();
 			if (loaded == null) {
-				throw RestoreCheck
-					.refusal(unpacked.host().name() + " cannot load the image " + id + ": " + progress.loadError());
+				throw new DaemonError(ErrorCode.CONFLICT.status(), String.valueOf(progress.loadError()));
 			}
 			return loaded;
 		}
