@@ -144,9 +144,8 @@ public final class TokenCommand implements Runnable {
 			footer = { "", "Renew the token before it expires, for example each day. The new token is valid for as "
 					+ "long as the old one was. The command replaces the file in one step, and only its owner can "
 					+ "read it." })
-	int renew(
-			@Option(names = "--docker-config", paramLabel = "FOLDER",
-					description = "The folder of that context (default: ~/.dockermod)") @Nullable Path folder,
+	int renew(@Option(names = "--docker-config", paramLabel = "FOLDER",
+			description = "The folder of that context (default: docker's own if it has the token's certificate, else ~/.dockermod)") @Nullable Path folder,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		String context = this.parent.options.contextToWrite(this.parent.environment(), folder != null);
 		if (context != null) {
@@ -162,8 +161,17 @@ public final class TokenCommand implements Runnable {
 		}
 		String token = dryRun ? previewRenewal(old) : replace(old);
 		return (context != null)
-				? new ContextCommand(this.parent, context, folder, dryRun).create(token, this.parent.err())
+				? new ContextCommand(this.parent, context, (folder != null) ? folder : findFolder(context, old), dryRun)
+					.create(token, this.parent.err())
 				: ExitStatus.SUCCESS;
+	}
+
+	private @Nullable Path findFolder(String context, String token) {
+		if (this.parent.environment().home() == null) {
+			return null;
+		}
+		DockerFolder docker = new DockerFolder(new LoginContext(this.parent.environment()).dockerConfig());
+		return DockerFolder.hasCertificateOf(docker.certificates(context), token) ? docker.path() : null;
 	}
 
 	/** Returns the old token, which stands for the new one in the rest of the dry run. */

@@ -96,6 +96,9 @@ class ContextsTests {
 			user.variables.remove("DOCKERMOD_TOKEN");
 			user.variables.put("DOCKERMOD_TOKEN_FILE", "C:\\keys\\dana.token");
 			user.succeed("token renew --context stage");
+			user.variables.put("DOCKER_CONFIG", "C:\\docker");
+			user.succeed("context own --docker-config C:\\docker --node " + tls);
+			assertThat(user.succeed("token renew --context own")).contains("--config C:\\docker ");
 			user.variables.put("DOCKERMOD_TOKEN", ADMIN);
 			assertThat(user.run("--context stage token create eve")).isOne();
 			assertThat(user.err).startsWith("Cluster: staging at " + tls + " (context stage)\ndana has the role user");

@@ -56,11 +56,15 @@ public record LostInputs(ProjectContainers containers, ProjectPlaces places, Dep
 			.toList();
 		// before a network changes, the replacement is not known yet
 		SpecTexts emptied = replacement.json().isMissingNode() ? before : before.emptiedIn(after, values);
+		SpecTexts withoutShell = replacement.json().isMissingNode() ? new SpecTexts(ofShell.stream()
+			.filter((value) -> !value.isEmpty())
+			.flatMap((value) -> before.containing(value).stream())
+			.toList()) : before.emptiedIn(after, ofShell);
 		return Stream
 			.of(secrets.stream()
 				.filter((secret) -> old.hasLabel(Labels.SECRETS) ? !keeps(before.containing(secret.text()), after)
 						: !emptied.containing(secret.text()).isEmpty())
-				.map((secret) -> "the secret " + secret.name().name()), before.emptiedIn(after, ofShell).places(),
+				.map((secret) -> "the secret " + secret.name().name()), withoutShell.places(),
 					lostFiles(old, replacement).map((mount) -> "the mount " + mount.target()))
 			.flatMap(Function.identity())
 			.toList();

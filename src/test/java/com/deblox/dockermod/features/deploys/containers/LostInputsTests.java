@@ -72,6 +72,7 @@ class LostInputsTests {
 			Env | A=words B=1   | B=1         | ''
 			Env | A=1           | A=          | ''
 			Env | A=word        |             | the secret KEY
+			Env | A=u:shell     |             | the value of A
 			Env | DATA=/word    |             | ''
 			Cmd | db -p word    | db -p       | the secret KEY
 			Cmd | db -p=shell   | db -p= -v   | a value in the command
