@@ -108,6 +108,10 @@ class DeployFolderLabTests extends LabTests {
 		Files.setPosixFilePermissions(shop.folder().resolve("certs/c.key"),
 				PosixFilePermissions.fromString("rw-r-----"));
 		String advice = shop.tryDeploy().err().lines().toList().getLast();
+		// the old container has also seen the edit, until the rollback
+		await(30)
+			.untilAsserted(() -> assertThat(DeployLab.docker("inspect", "-f", "{{.State.Health.Status}}", "shop-web-1"))
+				.isEqualTo("healthy"));
 		assertThat(shop.deploy()).contains("set aside the edits of certs/c.key, site.conf", advice);
 		Lab.execute(List.of("sh", "-c", advice.substring(advice.indexOf(": ") + 2)));
 		assertThat(shop.folder().resolve("site.conf")).hasContent("typo3");
