@@ -50,7 +50,7 @@ class OneOffLabTests extends LabTests {
 				    restart: always
 				    environment: {V: replica, WORD: '${WORD}'}
 				""" + more);
-		assertThat(this.client.send("PUT", "/cluster/secrets/WORD?project=shop", "{\"data\": \"c2VjcmV0\"}").status())
+		assertThat(this.client.send("PUT", "/cluster/secrets/WORD?project=shop", "{\"data\": \"c2VzYW1l\"}").status())
 			.isEqualTo(200);
 		shop().deploy("--from-checkout", "--on", home);
 	}
@@ -91,7 +91,7 @@ class OneOffLabTests extends LabTests {
 				""");
 		Docker piped = shell(
 				"echo input | $RUN web sh -c 'cat >/data/row; echo $WORD $(cat /site.conf /inline) $(wget -qO- web); exit 7'");
-		assertThat(piped.output()).contains("secret fileconfig replica");
+		assertThat(piped.output()).contains("sesame fileconfig replica");
 		assertThat(piped.exit()).isEqualTo(7);
 		assertThat(shell("script -qec \"$RUN web tty\" /dev/null").output()).contains("/dev/pts/");
 		assertThat(shell("$RUN web missing").exit()).isNotZero();
@@ -145,8 +145,10 @@ class OneOffLabTests extends LabTests {
 		assertThat(DeployLab.docker("exec", "shop-proxy-1", "wget", "-qO-", "web")).isEqualTo("replica");
 
 		Files.delete(shop().folder().resolve("compose.override.yaml"));
-		shop().write(".env", "WORD=secret");
+		shop().write(".env", "WORD=sesame");
 		OverlayLab.done(lab.compose("node1", shop().folder(), "up", "-d"));
+		shop().write(".env", "");
+		assertThat(lab.compose("node1", shop().folder(), "up", "-d").output()).contains("the secret WORD");
 	}
 
 }
