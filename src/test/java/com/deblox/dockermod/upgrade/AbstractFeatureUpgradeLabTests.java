@@ -55,14 +55,6 @@ abstract class AbstractFeatureUpgradeLabTests extends AbstractUpgradeLabTests {
 		assertThat(command(old, "logs", "plain1")).contains("I am plain1");
 	}
 
-	private static String command(Path build, String... words) {
-		List<String> command = new ArrayList<>(List.of("env", "DOCKERMOD_NODE=" + node1.uri(),
-				"DOCKERMOD_TOKEN=" + node1.token(), System.getProperty("java.home") + "/bin/java",
-				"-XX:TieredStopAtLevel=1", "-jar", build + "/dockermod.jar"));
-		command.addAll(List.of(words));
-		return Lab.execute(command);
-	}
-
 	/** A planned restart of a node must not end the lease of any host. */
 	void withoutInterruption(Runnable restart) {
 		List<String> before = new ArrayList<>();

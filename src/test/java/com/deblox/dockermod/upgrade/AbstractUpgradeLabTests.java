@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,16 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 		Lab.NODES.forEach((name) -> lab.start(old, name, "--no-wait"));
 		awaitCluster();
 		assertThat(Lab.NODES).map(lab::build).containsOnly(old);
+	}
+
+	/** Runs the {@code dockermod} command of a build against node1. */
+	public static String command(Path build, String... words) {
+		List<String> command = new ArrayList<>(
+				List.of("env", "DOCKERMOD_NODE=" + node1.uri(), "DOCKERMOD_TOKEN=" + node1.token(),
+						"DOCKER_CONFIG=" + lab.dockerConfig(), System.getProperty("java.home") + "/bin/java",
+						"-XX:TieredStopAtLevel=1", "-jar", build + "/dockermod.jar"));
+		command.addAll(List.of(words));
+		return Lab.execute(command);
 	}
 
 	public void upgrade(LabNode node) {
