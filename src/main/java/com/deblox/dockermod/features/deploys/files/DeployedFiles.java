@@ -172,12 +172,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 
 	private FailedChange describeFailure(Deploy deploy, Deploy.FormerFiles former, List<ContainerDetails> old,
 			List<ContainerDetails> all) {
-		Map<String, String> last = this.history.of(deploy.project())
-			.stream()
-			.filter((other) -> other.number() < deploy.number())
-			.findFirst()
-			.map(Deploy::files)
-			.orElse(Map.of());
+		Map<String, String> last = filesBefore(deploy);
 		ProjectTree failed = ProjectTree.of(deploy.files());
 		Origin origin = (deploy.rollbackTo() != null) ? Origin.HISTORY : failed.options().cameFromOwnFolder()
 				? Origin.OWN_FOLDER : former.applied() ? Origin.OPENED : Origin.OTHER_FOLDER;
@@ -227,10 +222,18 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 	}
 
 	/**
+	 * Whether an old container needs a restart to get its former files.
+	 * @param all the containers of the services that are rolled back
+	 */
+	public boolean seesFailedFiles(Deploy deploy, ContainerDetails container, List<ContainerDetails> all) {
+		return hasReadNewFiles(deploy, container) || hasFailedOnEdit(deploy, container, all);
+	}
+
+	/**
 	 * Whether a container of the home has started, as after a reboot, while it mounted
 	 * new files.
 	 */
-	public boolean hasReadNewFiles(Deploy deploy, ContainerDetails container) {
+	private boolean hasReadNewFiles(Deploy deploy, ContainerDetails container) {
 		Deploy.FormerFiles former = Objects.requireNonNull(deploy.journal()).files();
 		return former != null && this.files.isHome(deploy.project())
 				&& (deploy.versions()
@@ -239,6 +242,35 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 					.stream()
 					.anyMatch(former.onHost()::containsKey) || mountsNewSnapshot(deploy, former.stored(), container))
 				&& Instant.parse(container.startedAt()).toEpochMilli() >= deploy.began();
+	}
+
+	/**
+	 * Whether an unhealthy container mounts a single file that was edited for this
+	 * deploy. It sees an edit in place until its next start, although the folder has the
+	 * former file again.
+	 */
+	private boolean hasFailedOnEdit(Deploy deploy, ContainerDetails container, List<ContainerDetails> all) {
+		if (!container.health().equals("unhealthy") || !this.files.isHome(deploy.project())
+				|| !DeployOptions.of(deploy.files()).cameFromOwnFolder()) {
+			return false;
+		}
+		List<String> mounted = sources(List.of(container), (mount) -> !mount.isWritable());
+		return findReached(Objects.requireNonNull(deploy.journal()), all).stream()
+			.anyMatch((one) -> one.id().equals(container.id()))
+				&& filesBefore(deploy).entrySet()
+					.stream()
+					.anyMatch((file) -> !file.getValue()
+						.equals(deploy.files().getOrDefault(file.getKey(), file.getValue()))
+							&& mounted.contains(UnixPaths.resolve(deploy.layout().folder(), file.getKey())));
+	}
+
+	private Map<String, String> filesBefore(Deploy deploy) {
+		return this.history.of(deploy.project())
+			.stream()
+			.filter((other) -> other.number() < deploy.number())
+			.findFirst()
+			.map(Deploy::files)
+			.orElse(Map.of());
 	}
 
 	private static boolean mountsNewSnapshot(Deploy deploy, @Nullable StoredProject former,

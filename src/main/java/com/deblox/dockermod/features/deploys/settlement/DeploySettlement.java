@@ -108,7 +108,7 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 					() -> restored.ifPresent(
 							(entry) -> this.data.rollBack(entry, occasion == Occasion.RECOVERY, progress::print)),
 					() -> hasFiles.set(this.files.rollBack(deploy, toRollBack, context, progress)),
-					(one) -> (hasFiles.get() && this.files.hasReadNewFiles(deploy, one))
+					(one) -> (hasFiles.get() && this.files.seesFailedFiles(deploy, one, toRollBack))
 							|| hasMissedRestart(deploy, one, toRollBack));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());

@@ -107,11 +107,10 @@ class DeployFolderLabTests extends LabTests {
 		shop.write("certs/c.key", "key3");
 		Files.setPosixFilePermissions(shop.folder().resolve("certs/c.key"),
 				PosixFilePermissions.fromString("rw-r-----"));
+		await(30).until(
+				() -> DeployLab.docker("inspect", "-f", "{{.State.Health.Status}}", "shop-web-1").equals("unhealthy"));
 		String advice = shop.tryDeploy().err().lines().toList().getLast();
-		// the old container has also seen the edit, until the rollback
-		await(30)
-			.untilAsserted(() -> assertThat(DeployLab.docker("inspect", "-f", "{{.State.Health.Status}}", "shop-web-1"))
-				.isEqualTo("healthy"));
+		assertThat(exec("cat /conf/site")).isEqualTo("good");
 		assertThat(shop.deploy()).contains("set aside the edits of certs/c.key, site.conf", advice);
 		Lab.execute(List.of("sh", "-c", advice.substring(advice.indexOf(": ") + 2)));
 		assertThat(shop.folder().resolve("site.conf")).hasContent("typo3");
