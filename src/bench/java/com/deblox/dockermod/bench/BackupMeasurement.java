@@ -46,7 +46,7 @@ final class BackupMeasurement {
 
 	private static void measure(BenchLab lab, Report report, String docker) throws IOException {
 		lab.shell(docker + " load -q -i \"$(script/cluster stand-ins postgres | tail -n 1)\"; " + docker
-				+ " create --name bench-backup -l dockermod.backup=postgres -e POSTGRES_PASSWORD=bench -e PGUSER=postgres postgres:17-alpine -c max_wal_size=32MB -c fsync=off");
+				+ " create --name bench-backup -l dockermod.backup=postgres -e POSTGRES_PASSWORD=bench -e PGUSER=postgres postgres:17-alpine -c max_wal_size=32MB -c wal_keep_size=64MB -c fsync=off");
 		String exec = docker + " exec bench-backup ";
 		LinuxProcess node = lab.nodeProcess(lab.first());
 		List<Double> peaks = new ArrayList<>();
