@@ -36,7 +36,7 @@
 		<spring-modulith.version>2.1.1</spring-modulith.version>
 		<swagger-parser.version>2.1.49</swagger-parser.version>
 		<swagger-ui.version>5.36.0</swagger-ui.version>
-		<jimfs.version>1.3.1</jimfs.version>
+		<jimfs.version>1.3.2</jimfs.version>
 		<testcontainers.version>2.0.5</testcontainers.version>
 		<checkstyle.version>13.11.0</checkstyle.version>
 		<error-prone.version>2.52.0</error-prone.version>
