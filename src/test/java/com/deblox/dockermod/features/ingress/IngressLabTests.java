@@ -29,7 +29,8 @@ class IngressLabTests extends AbstractIngressLabTests {
 		Visitor visitor = visitor();
 		lab.nodes().forEach((host) -> visitor.await(host, this.shop, "/", "page of one"));
 		assertThat(orders()).isEqualTo(before + 1);
-		assertThat(run("domains")).containsPattern(this.shop + " +site/web +2/2 +acme");
+		// a first deploy ends when one replica gets requests
+		await(30).untilAsserted(() -> assertThat(run("domains")).containsPattern(this.shop + " +site/web +2/2 +acme"));
 		Path rival = MoveLab.project(this.folder, "rival",
 				"services: {web: {image: busybox, labels: {dockermod.domain: " + this.shop + "}}}");
 		assertThat(Dockermod.run(node1, "deploy", "--project-directory", rival.toString()).err()).contains(
