@@ -129,6 +129,6 @@ keep_lab_logs() {
   # The files of a CI machine are gone after the run.
   [[ ${CI-} != true ]] || for log in "$RESULTS/$1"/node*/{node,dockerd}.log; do
     say "--- the last errors in ${log#"$CLONE"/}"
-    grep -aE ' ERROR |level=error|status=5[0-9][0-9]' "$log" | tail -n 10 | cut -c 1-500 || true
+    grep -aE ' ERROR |level=error|status=5[0-9][0-9]' "$log" | grep -av 'is not paused' | tail -n 10 | cut -c 1-500 || true
   done
 }

@@ -32,6 +32,7 @@ end_run() {
   if (($1 == 0)); then
     say "Passed in $SECONDS s."
   elif (($1 != 2)); then
+    print_all_failures
     say "FAILED after $SECONDS s. The logs are in ${RESULTS#"$CLONE"/}."
   fi
   [[ ! -e $RESULTS/flaky ]] || { say 'flaky (failed once, and passed on a new lab):' && cat "$RESULTS/flaky"; }

@@ -72,6 +72,14 @@ print_first_failures() {
   done
 }
 
+# Repeats the failures at the end, each with the name of its run, because a CI service can cut the middle of a long output.
+print_all_failures() {
+  local report
+  for report in "$RESULTS"/*/*Tests.txt; do
+    ! grep -qs '<<<' "$report" || print_messages "$report" | sed "s/\$/ (in $(basename "${report%/*}"))/"
+  done | sed -n 1,20p
+}
+
 # Each failure of a report on one line, because a reader that picks lines with errors would lose the rest of a message.
 print_messages() {
   awk '/<<< (FAILURE|ERROR)!$/ { message = "[ERROR] " $1 ":"; next }
