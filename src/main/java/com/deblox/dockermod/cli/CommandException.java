@@ -46,6 +46,10 @@ public final class CommandException extends RuntimeException {
 		return this.httpStatus == 501;
 	}
 
+	public boolean isNotFound() {
+		return this.httpStatus == 404;
+	}
+
 	@Override
 	public String getMessage() {
 		return String.valueOf(super.getMessage());

@@ -31,6 +31,7 @@ import com.deblox.dockermod.cli.nodes.IngressCommand;
 import com.deblox.dockermod.cli.nodes.NodeStateCommand;
 import com.deblox.dockermod.cli.nodes.NodesCommand;
 import com.deblox.dockermod.cli.nodes.RebalanceCommand;
+import com.deblox.dockermod.cli.nodes.UnregisterCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
 import com.deblox.dockermod.cli.projects.ProjectsCommand;
 import com.deblox.dockermod.cli.projects.RollbackCommand;
@@ -69,8 +70,7 @@ final class Subcommands {
 					new Entry("undrain", "Let a node take new containers again", NodeStateCommand::undrain),
 					new Entry("rebalance", "Spread the containers with a reschedule policy evenly",
 							RebalanceCommand::new),
-					new Entry("unregister", "Take a node out of use, or forget a lost one",
-							NodeStateCommand::unregister),
+					new Entry("unregister", "Take a node out of use, or forget a lost one", UnregisterCommand::new),
 					new Entry("register", "Take a node back into use", NodeStateCommand::register),
 					new Entry("ingress", "Choose the hosts that serve the domains", IngressCommand::new),
 					new Entry("cluster", "Create, join, leave or restore a cluster", ClusterCommand::new),

@@ -81,6 +81,10 @@ class DryRunTests {
 			register node1                       | 0 | node1 is in the pool already.
 			unregister node1                     | 0 | node1 would leave the pool
 			unregister node2                     | 0 | the cluster would forget it
+			unregister node2 --successor node1   | 0 | node1 would meet constraint:node==node2
+			unregister node9 --successor node1   | 0 | The cluster has no node node9 to forget.
+			unregister node1 --successor node1   | 1 | node1 is not lost
+			unregister node9 --successor node2   | 1 | node2 has the state lost
 			ingress add node1                    | 0 | would run a proxy on node1.
 			ingress add node9                    | 1 | Nothing is here
 			ingress trust ::1,10.0.0.1           | 0 | trust the headers of ::1, 10.0.0.1.

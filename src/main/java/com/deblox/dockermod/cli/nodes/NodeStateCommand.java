@@ -14,11 +14,12 @@ import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod undrain}, {@code register} and {@code unregister}: each changes the
- * state of one node.
+ * {@code dockermod undrain} and {@code register}: each changes the state of one node.
  */
 @Command
 public final class NodeStateCommand implements Callable<Integer> {
+
+	static final String NODE_HELP = "The name of the node, as 'dockermod nodes' lists it";
 
 	private final String name;
 
@@ -28,7 +29,7 @@ public final class NodeStateCommand implements Callable<Integer> {
 	@SuppressWarnings("NullAway.Init")
 	private DockerModCommand parent;
 
-	@Parameters(paramLabel = "NODE", description = "The name of the node, as 'dockermod nodes' lists it")
+	@Parameters(paramLabel = "NODE", description = NODE_HELP)
 	private String node = "";
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
@@ -45,12 +46,6 @@ public final class NodeStateCommand implements Callable<Integer> {
 
 	public static CommandLine register() {
 		return of("register", "Takes an unregistered node back into use.", " is in the pool.");
-	}
-
-	public static CommandLine unregister() {
-		return of("unregister", "Takes a node out of use: it gets no new containers, and lists leave it out. Its "
-				+ "containers keep running. The cluster forgets a lost node, which frees the names of its containers and volumes.",
-				" is out of the pool.");
 	}
 
 	private static CommandLine of(String name, String description, String result) {
@@ -73,18 +68,10 @@ public final class NodeStateCommand implements Callable<Integer> {
 	}
 
 	private String preview(JsonNode node) {
-		boolean isRegistered = node.path("registered").asBoolean(true);
 		if (this.name.equals("undrain")) {
 			return node.path("draining").asBoolean() ? "would take new containers again" : "is not draining";
 		}
-		if (this.name.equals("register")) {
-			return isRegistered ? "is in the pool already" : "would be in the pool again";
-		}
-		if (DryRun.isLost(node)) {
-			return "is lost, so the cluster would forget it, and free the names of its containers and volumes";
-		}
-		return isRegistered ? "would leave the pool, and its containers would keep running"
-				: "is out of the pool already";
+		return node.path("registered").asBoolean(true) ? "is in the pool already" : "would be in the pool again";
 	}
 
 }

@@ -47,7 +47,10 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 			dockermod(0, "restore", built, "--start");
 			assertThat(sh("wiki-web-1", "echo $VERSION $WORD $(cat /d/rows)")).isEqualTo("1 ran pages");
 
+			assertThat(dockermod(1, "restore", ofUser, "--start").err()).contains("--successor");
+			dockermod(0, "unregister", "node3", "--successor", "node2");
 			dockermod(0, "restore", ofUser, "--start");
+			assertThat(MoveLab.containers("node2")).contains("notes-db-1");
 			assertThat(done(ann.docker(node1, "exec", "notes-db-1", "cat", "/d/rows", "/own/file")).lines())
 				.containsExactly("notes", "own");
 
@@ -63,6 +66,7 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 			ann.send(node1, "DELETE", "/cluster/projects/notes/files", null);
 			lab.run("start-host", "node3");
 			await(60).until(() -> node1.send("POST", "/cluster/nodes/node3/register").status() < 300);
+			node1.send("POST", "/cluster/backups/successors", "{\"node3\": \"node3\"}");
 		}
 	}
 
@@ -199,7 +203,7 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		ObjectNode draft = Http.JSON.createObjectNode();
 		draft.putObject("files")
 			.put("compose.yaml", expand(
-					"services: {db: {image: busybox, IDLE, volumes: ['data:/d', /own], DUMPED}}\nvolumes: {data: {}}"));
+					"services: {db: {image: busybox, IDLE, volumes: ['data:/d', /own], DUMPED, environment: ['constraint:node==node3']}}\nvolumes: {data: {}}"));
 		assertThat(user.send(node1, "POST", "/cluster/projects/notes/up?node=node3", draft.toString()).text())
 			.contains("{\"done\":true}");
 		sh("notes-db-1", "echo notes >/d/rows; echo own >/own/file");

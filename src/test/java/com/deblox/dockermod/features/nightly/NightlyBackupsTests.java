@@ -61,6 +61,13 @@ class NightlyBackupsTests {
 		assertThat(at(0).successors()).isEqualTo(Map.of("first", "third", "second", "third"));
 	}
 
+	@Test
+	void successorNeedsNoNightlyBackup() {
+		at(0).addSuccessors(Map.of("first", "second"));
+		assertThat(at(0).successors()).isEqualTo(Map.of("first", "second"));
+		assertThat(at(200).problems()).isEmpty();
+	}
+
 	private NightlyBackups at(int hour) {
 		BackupRecords records = mock();
 		given(records.get(any())).willAnswer((call) -> this.stored);
