@@ -38,6 +38,10 @@ public record CommandResult(int status, String out, String err) {
 		return withInput("", env, terminal, args);
 	}
 
+	public static CommandResult with(Map<String, String> env, Clock clock, String... args) {
+		return run("", env, false, clock, args);
+	}
+
 	public static CommandResult withInput(String in, Map<String, String> env, boolean terminal, String... args) {
 		return run(in, env, terminal, Clock.fixed(NOW, ZoneOffset.UTC), args);
 	}

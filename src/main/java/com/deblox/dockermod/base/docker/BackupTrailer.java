@@ -51,6 +51,24 @@ public final class BackupTrailer {
 	public static final String DUMPS = "dumps";
 
 	/**
+	 * The field of the manifest that says which services ran with other settings than the
+	 * compose files have.
+	 */
+	public static final String DRIFT = "drift";
+
+	/**
+	 * The field of the manifest with the named volumes that a project mounts, and does
+	 * not create.
+	 */
+	public static final String EXTERNAL = "externalVolumes";
+
+	/**
+	 * The field of the manifest with the fixed ports of the host that made its first
+	 * part, as in {@code 80/tcp}.
+	 */
+	public static final String PORTS = "ports";
+
+	/**
 	 * The header of a client that reports whether it has stored an archive. A node that
 	 * does not know a header ignores it, unlike a parameter.
 	 */

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.backups;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -56,13 +57,13 @@ public final class BackupsCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Listing listing = this.output.listing(false, "ID",
-				List.of("Kind", "Name", "Time", "Result", "Try", "Size", "ID"));
+				List.of("Kind", "Name", "Node", "Time", "Result", "Try", "Size", "ID"));
 		new Repository(settings(), this.parent).backups()
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
-			.forEach((one) -> listing.row(one.subject().kind(), one.subject().title(), one.shownTime(),
-					one.value("result"), one.tried().isEmpty() ? Listing.NONE : one.tried(),
-					TextFormat.memory(one.size()), one.shortId()));
+			.forEach((one) -> listing.row(one.subject().kind(), one.subject().title(),
+					one.contents().host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"),
+					one.tried().isEmpty() ? Listing.NONE : one.tried(), TextFormat.memory(one.size()), one.shortId()));
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;
 	}
@@ -157,6 +158,33 @@ public final class BackupsCommand implements Callable<Integer> {
 				+ (hadTimer ? ", and this host makes none." : ". Remove its job from cron."));
 	}
 
+	@Command(description = "Writes the value that a secret had in a project's backup to standard output.")
+	int secret(@Parameters(paramLabel = "PROJECT", description = "The project, as the list names it") String project,
+			@Parameters(paramLabel = "NAME", description = "The secret") String secret,
+			@Option(names = "--at", paramLabel = "TIME", defaultValue = "latest",
+					description = "The backup, as for 'dockermod restore' (default: latest)") String at) {
+		Repository repository = new Repository(settings(), this.parent);
+		List<StoredBackup> all = repository.backups();
+		StoredBackup backup = RestoreSource.choose(all, project, at, this.parent.environment().clock());
+		// a job saves the cluster after its archives
+		byte[] value = all.stream()
+			.filter((one) -> one.subject().equals(StoredBackup.CLUSTER) && one.time().isAfter(backup.time()))
+			.findFirst()
+			.flatMap(
+					(one) -> ClusterBackup.read(repository, one).findSecret(secret, backup.contents().secretVersions()))
+			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
+					"The repository has no secret " + secret + " for the backup of " + project + " from "
+							+ backup.shownTime() + ": check the name, or choose another backup with --at"));
+		try {
+			this.parent.environment().out().write(value);
+			return ExitStatus.SUCCESS;
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The value cannot be written (" + TextFormat.reason(ex) + "): choose another output", ex);
+		}
+	}
+
 	private int say(String line) {
 		this.parent.out().printNow(line);
 		return ExitStatus.SUCCESS;
@@ -174,17 +202,17 @@ public final class BackupsCommand implements Callable<Integer> {
 		private boolean live;
 
 		@Option(names = "--keep-weeks", paramLabel = "NUMBER",
-				description = "The weekly backups to keep, beside all of the last 7 days (default: as before, else 8)")
+				description = "The weekly backups to keep, beside all of the last 7 days (default: as before on this host, else the most that a run has kept in the repository, and at least 8)")
 		private @Nullable Integer weeks;
 
 		@Option(names = "--dry-run", description = DryRun.HELP)
 		private boolean dryRun;
 
 		JobSettings addTo(JobSettings settings) {
-			return settings.with(JobSettings.TRY, this.tries || settings.has(JobSettings.TRY))
-				.with(JobSettings.LIVE, this.live || settings.has(JobSettings.LIVE))
-				.with(JobSettings.WEEKS,
-						((this.weeks != null) ? settings.with(JobSettings.WEEKS, this.weeks) : settings).weeks());
+			JobSettings added = settings.with(JobSettings.TRY, this.tries || settings.has(JobSettings.TRY))
+				.with(JobSettings.LIVE, this.live || settings.has(JobSettings.LIVE));
+			return (this.weeks == null) ? added
+					: added.with(JobSettings.WEEKS, added.with(JobSettings.WEEKS, this.weeks).weeks(List.of()));
 		}
 
 	}

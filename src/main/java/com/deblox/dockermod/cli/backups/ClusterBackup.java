@@ -5,10 +5,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -132,6 +134,39 @@ public record ClusterBackup(JsonNode json) {
 
 	List<ArchiveSubject> subjects() {
 		return ArchiveSubject.allOf(this.json.path("subjects"));
+	}
+
+	/**
+	 * Finds the volumes and containers of the hosts that a later backup no longer has.
+	 * The nodes themselves miss only projects.
+	 * @param present what the cluster has now, on whichever host
+	 */
+	Stream<ArchiveSubject> lostWithHosts(ClusterBackup later, List<ArchiveSubject> present) {
+		return subjects().stream()
+			.filter((one) -> !one.isProject() && hosts().contains(one.from()) && !later.hosts().contains(one.from()))
+			.filter((one) -> countNamesakes(one, present) < countNamesakes(one, subjects()));
+	}
+
+	private static long countNamesakes(ArchiveSubject subject, List<ArchiveSubject> all) {
+		return all.stream()
+			.filter((one) -> one.kind().equals(subject.kind()) && one.name().equals(subject.name()))
+			.count();
+	}
+
+	List<String> hosts() {
+		return CliJson.texts(this.json, "hosts");
+	}
+
+	/** Finds the value of a project's secret, if it has one of some versions. */
+	Optional<byte[]> findSecret(String name, List<String> versions) {
+		return DockerFormat.texts(this.json.at("/state/maps/compose-secrets"))
+			.stream()
+			.map((text) -> DockerFormat.readLeniently(text.getBytes(StandardCharsets.UTF_8)))
+			.filter((secret) -> versions.contains(CliJson.text(secret, "id"))
+					&& CliJson.text(secret.path("name"), "name").equals(name))
+			.map((secret) -> Base64.getDecoder().decode(secret.path("data").asString("")))
+			.filter((value) -> value.length > 0)
+			.findFirst();
 	}
 
 	/** Returns the lines of the file {@code secret}. A node alone can have none. */

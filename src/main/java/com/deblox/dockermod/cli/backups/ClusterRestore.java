@@ -2,11 +2,12 @@ package com.deblox.dockermod.cli.backups;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
@@ -14,10 +15,11 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
+import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
-import com.deblox.dockermod.cli.output.Table;
 import com.deblox.dockermod.cli.output.TextFormat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,20 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
  * replaces nothing, and the cluster remembers what has worked, so it can be repeated.
  */
 public final class ClusterRestore {
-
-	private static final String RESTORED = "restored";
-
-	private static final String EARLIER = "restored earlier";
-
-	private static final String PLANNED = "would be restored";
-
-	private static final String LEFT_OUT = "left out";
-
-	private static final String INCOMPLETE = "incomplete";
-
-	private static final String FAILED = "failed";
-
-	private static final Set<String> FINE = Set.of(RESTORED, EARLIER, PLANNED, LEFT_OUT);
 
 	private final DockerModCommand command;
 
@@ -52,7 +40,7 @@ public final class ClusterRestore {
 
 	private final Map<String, String> chosenHosts;
 
-	private final Map<ArchiveSubject, Row> rows = new LinkedHashMap<>();
+	private final RecoveryTable table = new RecoveryTable();
 
 	private Map<String, String> hosts = Map.of();
 
@@ -66,8 +54,23 @@ public final class ClusterRestore {
 		this.chosenHosts = chosenHosts;
 	}
 
+	/**
+	 * Asks the cluster for the time of a restore that is not finished. It goes on with
+	 * the same backups, although the new cluster has made later ones.
+	 */
+	public static Optional<String> findUnfinished(DockerModCommand command) {
+		return Optional.of(new NightlyRoutes(command).show().path("recovery"))
+			.filter((recovery) -> !recovery.path("awaited").isEmpty())
+			.map((recovery) -> CliJson.text(recovery, "at"));
+	}
+
 	public ClusterBackup cluster() {
 		return this.plan.cluster();
+	}
+
+	/** Returns the options of the lost cluster's nightly backup, each after a space. */
+	public String formerOptions() {
+		return this.plan.snapshot().values("option").stream().map(" "::concat).collect(Collectors.joining());
 	}
 
 	/**
@@ -79,13 +82,20 @@ public final class ClusterRestore {
 		if (exists) {
 			this.routes.ask("POST", NightlyRoutes.path("import").with("preview", true), cluster().json().path("state"));
 		}
-		note(this.plan.snapshot(), PLANNED, "");
+		note(this.plan.snapshot(), Result.PLANNED, "");
 		assignHosts(joining);
 		this.hosts.forEach((old, next) -> this.command.out()
 			.printNow(next + " would take the place of " + old
 					+ (this.plan.ingressHosts().contains(old) ? ", and serve the domains." : ".")));
-		(exists ? pending() : this.plan.backups())
-			.forEach((backup) -> note(backup, lacksContainers(backup) ? "would be data only" : PLANNED, ""));
+		List<String> volumes = Stream
+			.concat(volumes().stream(), this.plan.contents().flatMap((one) -> one.volumes().stream()))
+			.toList();
+		for (StoredBackup backup : exists ? pending() : this.plan.backups()) {
+			surroundingsOf(backup).findObstacle(volumes)
+				.ifPresentOrElse((obstacle) -> note(backup, Result.WOULD_FAIL, obstacle),
+						() -> note(backup, (lacksContainers(backup) && !backup.contents().wasStopped())
+								? Result.PLANNED_DATA : Result.PLANNED, ""));
+		}
 		noteContainers();
 		return finish();
 	}
@@ -97,7 +107,17 @@ public final class ClusterRestore {
 	public void restoreState() {
 		List<String> errors = CliJson
 			.texts(this.routes.ask("POST", NightlyRoutes.path("import"), cluster().json().path("state")), "errors");
-		note(this.plan.snapshot(), errors.isEmpty() ? RESTORED : INCOMPLETE, String.join(". ", errors));
+		note(this.plan.snapshot(), errors.isEmpty() ? Result.RESTORED : Result.INCOMPLETE, String.join(". ", errors));
+		List<ArchiveSubject> restored = ArchiveSubject.allOf(this.routes.show().path("restored"));
+		List<ArchiveSubject> awaited = this.routes.awaited();
+		List<ArchiveSubject> present = present();
+		this.routes.reportAwaited(this.plan.end(),
+				Stream.concat(this.plan.backups().stream().map(StoredBackup::subject), this.plan.missing().stream())
+					.filter((one) -> !restored.contains(one) && (awaited.contains(one) || !present.contains(one))));
+	}
+
+	private List<ArchiveSubject> present() {
+		return ArchiveSubject.allOf(this.routes.ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects"));
 	}
 
 	/**
@@ -121,8 +141,8 @@ public final class ClusterRestore {
 				// a project can need the network of one that came after it
 				pending = pending.reversed()
 					.stream()
-					.dropWhile((one) -> !has(one, RESTORED))
-					.filter((one) -> has(one, FAILED))
+					.dropWhile((one) -> !this.table.has(one, Result.RESTORED))
+					.filter((one) -> this.table.has(one, Result.FAILED))
 					.toList();
 			}
 			noteContainers();
@@ -146,12 +166,13 @@ public final class ClusterRestore {
 			try {
 				if (!existing.contains(subject.name())) {
 					this.command.node().exchange("POST", DockerPath.of("networks", "create"), network);
-					this.rows.put(subject, new Row(this.plan.snapshot().shownTime(), Listing.NONE, RESTORED, ""));
+					this.table.put(subject,
+							new Row(this.plan.snapshot().shownTime(), Listing.NONE, Result.RESTORED, ""));
 				}
 			}
 			catch (CommandException ex) {
-				this.rows.put(subject,
-						new Row(this.plan.snapshot().shownTime(), Listing.NONE, FAILED, ex.getMessage()));
+				this.table.put(subject,
+						new Row(this.plan.snapshot().shownTime(), Listing.NONE, Result.FAILED, ex.getMessage()));
 			}
 		}
 	}
@@ -164,8 +185,9 @@ public final class ClusterRestore {
 		if (!wanted.isEmpty()) {
 			String[] words = Stream.concat(Stream.of("ingress", "add"), wanted.stream()).toArray(String[]::new);
 			boolean serves = this.command.commandLine(words).execute(words) == ExitStatus.SUCCESS;
-			this.rows.put(new ArchiveSubject("cluster", "ingress", "", ""),
-					new Row(this.plan.snapshot().shownTime(), String.join(",", wanted), serves ? RESTORED : INCOMPLETE,
+			this.table.put(new ArchiveSubject("cluster", "ingress", "", ""),
+					new Row(this.plan.snapshot().shownTime(), String.join(",", wanted),
+							serves ? Result.RESTORED : Result.INCOMPLETE,
 							serves ? "Point the DNS records of your domains at " + String.join(", ", wanted)
 									: "Not all domains are served: 'dockermod ingress' says why"));
 		}
@@ -174,25 +196,27 @@ public final class ClusterRestore {
 	/** Returns the backups to restore, and notes why the others are not among them. */
 	private List<StoredBackup> pending() {
 		List<ArchiveSubject> restored = ArchiveSubject.allOf(this.routes.show().path("restored"));
-		List<ArchiveSubject> present = ArchiveSubject
-			.allOf(this.routes.ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects"));
+		List<ArchiveSubject> present = present();
 		List<StoredBackup> pending = new ArrayList<>();
 		for (StoredBackup backup : this.plan.backups()) {
 			ArchiveSubject subject = backup.subject();
+			// each host can have its own volume or project of one name
+			boolean isAnywhere = subject.from().isEmpty() || subject.kind().equals("container");
 			boolean exists = present.stream()
+				.filter((one) -> isAnywhere || one.from().equals(this.hosts.get(subject.from())))
 				.anyMatch((one) -> subject
 					.equals(new ArchiveSubject(one.kind(), one.name(), one.owner(), subject.from())));
 			if (exists && restored.contains(subject)) {
-				note(backup, EARLIER, "");
+				note(backup, Result.EARLIER, "");
 			}
 			else if (exists) {
-				note(backup, "exists",
+				note(backup, Result.EXISTS,
 						"The cluster has one of this name, which no complete restore has made. Keep it with "
 								+ RecoveryPlan.skipOption(subject)
 								+ (backup.starts() ? ", or run '" + commandFor(backup) + " --replace'" : ""));
 			}
 			else if (restored.contains(subject) && lacksContainers(backup)) {
-				noteDataOnly(backup);
+				noteSuccess(backup, "");
 			}
 			else {
 				pending.add(backup);
@@ -202,39 +226,56 @@ public final class ClusterRestore {
 	}
 
 	private void restore(StoredBackup backup) {
-		String host = this.hosts.get(backup.value("host"));
+		BackupContents contents = backup.contents();
+		RestoreSurroundings surroundings = surroundingsOf(backup);
+		Optional<String> obstacle = surroundings.findObstacle(volumes());
+		if (obstacle.isPresent()) {
+			note(backup, Result.FAILED, obstacle.get() + adviceFor(backup));
+			return;
+		}
+		String host = this.hosts.get(contents.host());
 		this.command.out()
-			.printNow("Restoring " + backup.subject().title() + " on " + host + " (" + TextFormat.memory(backup.size())
-					+ ") …");
+			.printNow(host + " gets the " + backup.subject().kind() + " " + backup.subject().title() + " ("
+					+ TextFormat.memory(backup.size()) + ") …");
 		DockerPath path = NightlyRoutes.path("restore")
 			.with("node", host)
 			.with("folders", true)
-			.with("start", backup.starts() ? true : null);
-		for (String volume : backup.values("volume")) {
-			// the archives of all projects that share a volume have it
-			if (this.plan.backups()
-				.stream()
-				.anyMatch((other) -> (has(other, RESTORED) || has(other, EARLIER))
-						&& other.value("host").equals(backup.value("host"))
-						&& other.values("volume").contains(volume))) {
-				path = path.with("leave", volume);
-			}
+			.with("start", contents.isToStart() ? true : null);
+		for (String left : surroundings.toLeave()) {
+			path = path.with("leave", left);
 		}
 		try {
 			JsonNode result = this.routes.restore(this.repository.open(backup), path);
-			boolean hasWorked = result.path("complete").asBoolean(false)
-					&& result.path("started").asBoolean(false) == backup.starts();
-			if (hasWorked) {
+			String notes = Stream.concat(surroundings.describeShared(), CliJson.texts(result, "warnings").stream())
+				.collect(Collectors.joining(" "));
+			if (result.path("complete").asBoolean(false)
+					&& result.path("started").asBoolean(false) == contents.isToStart()) {
 				this.routes.reportRestore(backup.subject(), true, "", "");
+				noteSuccess(backup, notes);
 			}
-			note(backup, hasWorked ? RESTORED : INCOMPLETE, String.join(" ", CliJson.texts(result, "warnings")));
-			if (hasWorked && lacksContainers(backup)) {
-				noteDataOnly(backup);
+			else {
+				note(backup, Result.INCOMPLETE,
+						notes + "\nOnce you have fixed it by hand, add " + RecoveryPlan.skipOption(backup.subject()));
 			}
 		}
 		catch (CommandException ex) {
-			note(backup, FAILED, ex.getMessage() + adviceFor(backup));
+			note(backup, Result.FAILED, ex.getMessage() + adviceFor(backup));
 		}
+	}
+
+	private RestoreSurroundings surroundingsOf(StoredBackup backup) {
+		return new RestoreSurroundings(backup.contents(),
+				this.plan.contents().filter((other) -> this.table.hasDataOf(other.backup())).toList(), this.hosts);
+	}
+
+	/** A name that several hosts have can be listed as node/name. */
+	private List<String> volumes() {
+		return this.command.node()
+			.get(DockerPath.of("volumes"))
+			.path("Volumes")
+			.valueStream()
+			.map((volume) -> CliJson.text(volume, "Name").replaceFirst(".*/", ""))
+			.toList();
 	}
 
 	/** No backup has the settings of a container outside projects. */
@@ -243,20 +284,30 @@ public final class ClusterRestore {
 		this.plan.containers()
 			.stream()
 			.filter((one) -> !running.contains(one.name()))
-			.forEach((one) -> this.rows.put(one,
-					new Row(Listing.NONE, Listing.NONE, "not started",
+			.forEach((one) -> this.table.put(one,
+					new Row(Listing.NONE, Listing.NONE, Result.NOT_STARTED,
 							"It ran outside a project, so only its volumes have a backup: start it from "
 									+ CliJson.text(cluster().json().path("containers"), one.name())
 									+ " as you did before, or add " + RecoveryPlan.skipOption(one))));
 	}
 
 	private static boolean lacksContainers(StoredBackup backup) {
-		return !backup.starts() && !backup.subject().kind().equals("volume");
+		return !backup.contents().isToStart() && !backup.subject().kind().equals("volume");
 	}
 
-	private void noteDataOnly(StoredBackup backup) {
-		note(backup, "data only",
-				"Its data is back, but its backup has no compose files: start its containers as you did before");
+	private void noteSuccess(StoredBackup backup, String notes) {
+		if (backup.contents().wasStopped()) {
+			note(backup, Result.STOPPED, "It did not run in that night, so only its data is back. '"
+					+ commandFor(backup) + " --replace' starts it. " + notes);
+		}
+		else if (lacksContainers(backup)) {
+			note(backup, Result.DATA_ONLY, "Its data is back, but "
+					+ (backup.starts() ? "each host had started it separately" : "its backup has no compose files")
+					+ ": start its containers as you did before. " + notes);
+		}
+		else {
+			note(backup, Result.RESTORED, notes);
+		}
 	}
 
 	private static String adviceFor(StoredBackup backup) {
@@ -269,46 +320,28 @@ public final class ClusterRestore {
 		return "dockermod restore " + backup.subject().name() + " --at " + backup.shortId();
 	}
 
-	private boolean has(StoredBackup backup, String result) {
-		Row row = this.rows.get(backup.subject());
-		return row != null && row.result().equals(result);
-	}
-
-	private void note(StoredBackup backup, String result, String message) {
-		boolean isPlaced = !List.of(EARLIER, LEFT_OUT, "exists").contains(result);
-		this.rows.put(backup.subject(),
+	private void note(StoredBackup backup, Result result, String message) {
+		boolean isPlaced = !List.of(Result.EARLIER, Result.LEFT_OUT, Result.EXISTS).contains(result);
+		this.table.put(backup.subject(),
 				new Row(backup.shownTime(),
-						isPlaced ? this.hosts.getOrDefault(backup.value("host"), Listing.NONE) : Listing.NONE, result,
-						message));
+						isPlaced ? this.hosts.getOrDefault(backup.contents().host(), Listing.NONE) : Listing.NONE,
+						result, message));
 	}
 
 	/** Prints the table, and returns the exit status. */
 	public int finish() {
 		this.plan.missing()
-			.forEach((subject) -> this.rows.put(subject, new Row(Listing.NONE, Listing.NONE, "no backup",
+			.forEach((subject) -> this.table.put(subject, new Row(Listing.NONE, Listing.NONE, Result.NO_BACKUP,
 					"It has no complete backup. If 'dockermod backups' lists an incomplete one, restore that by its id. Then add "
 							+ RecoveryPlan.skipOption(subject))));
-		this.plan.leftOut().forEach((backup) -> note(backup, LEFT_OUT, ""));
-		Table table = new Table("KIND", "NAME", "BACKUP", "NODE", "RESULT");
-		this.rows.forEach((subject, row) -> {
-			table.row(subject.kind(), subject.title(), row.time(), row.host(), row.result());
-			if (!row.message().isEmpty()) {
-				this.command.err()
-					.printNow((FINE.contains(row.result()) ? "Note: " : "Error: ") + subject.title() + ": "
-							+ row.message());
-			}
-		});
-		table.print(this.command.out());
+		this.plan.leftOut().forEach((backup) -> note(backup, Result.LEFT_OUT, ""));
+		this.table.print(this.command);
 		if (!this.plan.leftOut().isEmpty()) {
 			this.command.out()
 				.printNow(
-						"What is left out was skipped, or was gone before the last backup. 'dockermod restore NAME --at latest --start' brings it back.");
+						"What is left out was skipped, or was gone before the last backup. 'dockermod restore NAME --at latest --start' brings it back, with --leave for each of its volumes that is back already.");
 		}
-		return this.rows.values().stream().allMatch((row) -> FINE.contains(row.result())) ? ExitStatus.SUCCESS
-				: ExitStatus.PARTIAL;
-	}
-
-	private record Row(String time, String host, String result, String message) {
+		return this.table.status();
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -37,6 +38,8 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 	static final String PASSWORD = "RESTIC_PASSWORD";
 
 	private static final String REPOSITORY = "RESTIC_REPOSITORY";
+
+	private static final int DEFAULT_WEEKS = 8;
 
 	private static final String FILE = "nightly.env";
 
@@ -122,12 +125,30 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 		return Boolean.parseBoolean(this.variables.get(option));
 	}
 
-	int weeks() {
-		String weeks = this.variables.getOrDefault(WEEKS, "8");
+	/**
+	 * Returns the weekly backups to keep. A host without its own number must not remove
+	 * what another one keeps.
+	 */
+	int weeks(List<StoredBackup> snapshots) {
+		String weeks = this.variables.get(WEEKS);
+		if (weeks == null) {
+			return snapshots.stream()
+				.flatMap((one) -> one.values("weeks").stream())
+				.map(Integer::parseInt)
+				.reduce(DEFAULT_WEEKS, Math::max);
+		}
 		if (!weeks.matches("\\d{1,4}")) {
 			throw new CommandException(ExitStatus.USAGE, "--keep-weeks is " + weeks + ": use a number from 0 to 9999");
 		}
 		return Integer.parseInt(weeks);
+	}
+
+	/** Returns the tags by which other hosts learn the options. */
+	Stream<String> tags(List<StoredBackup> snapshots) {
+		return Stream
+			.of(StoredBackup.tag("weeks", weeks(snapshots)), has(TRY) ? "option=--try" : "",
+					has(LIVE) ? "option=--live" : "")
+			.filter((tag) -> !tag.isEmpty());
 	}
 
 	boolean hasPassword() {

@@ -7,8 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -96,9 +98,19 @@ final class NightlyJob implements BackupSeries.Destination {
 			this.errors.add("No complete backup was made of "
 					+ series.lacking().stream().map(ArchiveSubject::title).collect(Collectors.joining(", ")));
 		}
-		List<StoredBackup> complete = this.stored.stream().filter(StoredBackup::isComplete).toList();
-		attempt("The cluster's secrets, tokens and certificates are not saved", () -> saveCluster(series, before));
+		List<ArchiveSubject> awaited = this.routes.awaited();
+		awaited.forEach((one) -> fail(
+				one.title() + " has not come back with the cluster: repeat 'dockermod cluster restore', and add "
+						+ RecoveryPlan.skipOption(one) + " to give it up"));
+		// the try of a new, empty project of that name must not count as its restore
+		List<StoredBackup> complete = this.stored.stream()
+			.filter((one) -> one.isComplete() && !awaited.contains(one.subject()))
+			.toList();
+		attempt("The cluster's secrets, tokens and certificates are not saved",
+				() -> saveCluster(series, awaited, before));
 		attempt("The old backups are not removed", () -> this.repository.tidy(before));
+		attempt("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
+				this.repository::check);
 		this.routes.reportNight(String.join(". ", this.errors));
 		boolean haveWorked = !this.settings.has(JobSettings.TRY)
 				|| new BackupTries(this.command, this.repository).run(complete);
@@ -112,24 +124,31 @@ final class NightlyJob implements BackupSeries.Destination {
 			.run(dryRun);
 	}
 
-	private void saveCluster(BackupSeries.Result series, List<StoredBackup> before) {
+	private void saveCluster(BackupSeries.Result series, List<ArchiveSubject> awaited, List<StoredBackup> before) {
 		Set<ArchiveSubject> subjects = new LinkedHashSet<>(series.subjects());
-		if (!series.errors().isEmpty()) {
+		subjects.addAll(awaited);
+		ClusterBackup last = before.reversed()
+			.stream()
+			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
+			.findFirst()
+			.flatMap(this::read)
+			.orElse(null);
+		if (last != null && !series.errors().isEmpty()) {
 			// the projects of a lost host still belong to the cluster
-			before.reversed()
-				.stream()
-				.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
-				.findFirst()
-				.ifPresent((last) -> subjects.addAll(ClusterBackup.read(this.repository, last).subjects()));
+			subjects.addAll(last.subjects());
 		}
 		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster)) {
-			upload.open()
-				.write(ClusterBackup.collect(this.command, this.settings.folder(), subjects)
-					.json()
-					.toString()
-					.getBytes(StandardCharsets.UTF_8));
-			upload.commit(this.errors.isEmpty() ? List.of(StoredBackup.COMPLETE, StoredBackup.ALL)
-					: List.of(StoredBackup.COMPLETE));
+			ClusterBackup now = ClusterBackup.collect(this.command, this.settings.folder(), subjects);
+			Stream.ofNullable(last)
+				.flatMap((one) -> one.lostWithHosts(now, series.subjects()))
+				.filter((one) -> !awaited.contains(one))
+				.forEach((one) -> fail("The " + one.kind() + " " + one.title()
+						+ " has gone with its host: if you need it, run 'dockermod restore " + one.name()
+						+ " --at latest --folders'"));
+			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
+			upload.commit(Stream.concat(this.errors.isEmpty() ? Stream.of(StoredBackup.COMPLETE, StoredBackup.ALL)
+					: Stream.of(StoredBackup.COMPLETE), this.settings.tags(before))
+				.toList());
 			this.stored.add(upload.stored());
 		}
 		catch (IOException ex) {
@@ -139,14 +158,29 @@ final class NightlyJob implements BackupSeries.Destination {
 			.printNow("The cluster's secrets, tokens and certificates are saved in " + this.repository + ".");
 	}
 
+	/** A damaged snapshot must not keep the next one from being made. */
+	private Optional<ClusterBackup> read(StoredBackup snapshot) {
+		try {
+			return Optional.of(ClusterBackup.read(this.repository, snapshot));
+		}
+		catch (CommandException ex) {
+			fail("The cluster's part of the last night cannot be read. " + ex.getMessage());
+			return Optional.empty();
+		}
+	}
+
 	private void attempt(String consequence, Runnable step) {
 		try {
 			step.run();
 		}
 		catch (CommandException ex) {
-			this.errors.add(consequence + ". " + ex.getMessage());
-			this.command.err().printNow("Error: " + this.errors.getLast());
+			fail(consequence + ". " + ex.getMessage());
 		}
+	}
+
+	private void fail(String error) {
+		this.errors.add(error);
+		this.command.err().printNow("Error: " + error);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.backups;
 
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -24,6 +26,7 @@ import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The requests of the nightly job, and of the restores from its repository.
@@ -59,6 +62,18 @@ record NightlyRoutes(DockerModCommand command) {
 
 	void reportNight(String error) {
 		ask("POST", path("report"), JsonNodeFactory.instance.objectNode().put("error", error));
+	}
+
+	List<ArchiveSubject> awaited() {
+		return ArchiveSubject.allOf(show().at("/recovery/awaited"));
+	}
+
+	/** Lets each night miss some subjects until they are restored. */
+	void reportAwaited(Instant at, Stream<ArchiveSubject> subjects) {
+		ObjectNode report = JsonNodeFactory.instance.objectNode();
+		subjects.map(ArchiveSubject::toJson)
+			.forEach(report.putObject("recovery").put("at", at.toString()).putArray("awaited")::add);
+		ask("POST", path("report"), report);
 	}
 
 	void reportRestore(ArchiveSubject subject, boolean worked, String error, String untried) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.backups;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -69,7 +70,21 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 				plan.missing.add(subject);
 			}
 		}
+		// shared data comes from the archive of its own project, and else from the newest
+		// one
+		List<BackupContents> outer = plan.contents().filter((one) -> plan.contents().anyMatch(one::surrounds)).toList();
+		plan.backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(one.contents()))
+			.thenComparing((one) -> one.contents().hasExternalVolumes())
+			.thenComparing(StoredBackup::time, Comparator.reverseOrder()));
 		return plan;
+	}
+
+	/** Returns the time of its last snapshot. */
+	Instant end() {
+		return Stream.concat(Stream.of(this.snapshot), this.backups.stream())
+			.map(StoredBackup::time)
+			.max(Comparator.naturalOrder())
+			.orElseThrow();
 	}
 
 	/** Finds the one subject that --skip means. That of a user needs its owner. */
@@ -96,14 +111,13 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 
 	/**
 	 * Gives each old host a new one, so that what shared a host does so again: the chosen
-	 * one, else the one with its name, else that of an earlier run, else the one that
-	 * gets the least data.
+	 * one, else the one with its name, else that of an earlier run, else the one that has
+	 * the fewest conflicts and gets the least data.
 	 */
 	Map<String, String> assign(List<String> hosts, Map<String, String> chosen, Map<String, String> earlier) {
 		Map<String, Long> sizes = new TreeMap<>();
-		Stream.concat(CliJson.texts(this.cluster.json(), "hosts").stream(), ingressHosts().stream())
-			.forEach((old) -> sizes.put(old, 1L));
-		this.backups.forEach((backup) -> sizes.merge(backup.value("host"), backup.size(), Long::sum));
+		Stream.concat(this.cluster.hosts().stream(), ingressHosts().stream()).forEach((old) -> sizes.put(old, 1L));
+		this.backups.forEach((backup) -> sizes.merge(backup.contents().host(), backup.size(), Long::sum));
 		if (hosts.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED,
 					"No node takes containers: 'dockermod doctor' says how to fix that");
@@ -128,8 +142,22 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 			.stream()
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
 			.forEachOrdered((old) -> assigned.putIfAbsent(old.getKey(),
-					Collections.min(hosts, byLoad.thenComparing(Comparator.naturalOrder()))));
+					Collections.min(hosts,
+							Comparator.<String>comparingLong((host) -> countConflicts(old.getKey(), host, assigned))
+								.thenComparing(byLoad)
+								.thenComparing(Comparator.naturalOrder()))));
 		return assigned;
+	}
+
+	private long countConflicts(String old, String host, Map<String, String> assigned) {
+		return contents().filter((one) -> one.host().equals(old))
+			.flatMap((one) -> contents().filter((other) -> host.equals(assigned.get(other.host())))
+				.flatMap((other) -> one.findConflict(other).stream()))
+			.count();
+	}
+
+	Stream<BackupContents> contents() {
+		return this.backups.stream().map(StoredBackup::contents);
 	}
 
 }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ final class Repository {
 	private static final Duration LOCK_TIME = Duration.ofMinutes(35);
 
 	private static final Duration POLL = Duration.ofSeconds(5);
+
+	private static final int CHECKED_PARTS = 28;
 
 	private final JobSettings settings;
 
@@ -145,13 +149,22 @@ final class Repository {
 		for (String result : List.of(StoredBackup.COMPLETE, StoredBackup.INCOMPLETE)) {
 			runAlone(Stream.concat(
 					Stream.of("forget", "--tag", StoredBackup.OURS + "," + result, "--group-by", "paths", "--keep-last",
-							"1", "--keep-within", "7d", "--keep-weekly", String.valueOf(this.settings.weeks())),
+							"1", "--keep-within", "7d", "--keep-weekly", String.valueOf(this.settings.weeks(before))),
 					proven.values().stream())
 				.toArray(String[]::new));
 		}
 		// their jobs have died
 		before.stream().filter((one) -> !one.hasResult()).forEach((one) -> runAlone("forget", one.id()));
 		runAlone("prune");
+	}
+
+	/**
+	 * Reads another part of the stored data each day. New backups share that data, so
+	 * they would inherit its damage.
+	 */
+	void check() {
+		long day = LocalDate.ofInstant(this.command.environment().clock().instant(), ZoneOffset.UTC).toEpochDay();
+		runAlone("check", "--with-cache", "--read-data-subset=" + (day % CHECKED_PARTS + 1) + "/" + CHECKED_PARTS);
 	}
 
 	/** Fails if a disk of this host to which restic writes is nearly full. */

@@ -4,6 +4,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -11,6 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -44,6 +47,8 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 	static final String FAILED = "failed";
 
 	static final ArchiveSubject CLUSTER = new ArchiveSubject("cluster", "cluster", "", "");
+
+	private static final Duration CLOCK_SKEW = Duration.ofMinutes(30);
 
 	static StoredBackup of(JsonNode snapshot) {
 		return new StoredBackup(CliJson.text(snapshot, "id"),
@@ -80,6 +85,10 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
 	ArchiveSubject subject() {
 		return new ArchiveSubject(value("kind"), value("name"), value("owner"), value("from"));
+	}
+
+	BackupContents contents() {
+		return new BackupContents(this);
 	}
 
 	long size() {
@@ -123,17 +132,25 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
 	/**
 	 * Chooses among the backups of one subject. Only its id chooses an incomplete one.
-	 * @param at {@code latest}, an id, or the latest time
+	 * @param at {@code latest}, an id, or the latest time. A day counts to its end
 	 */
 	static Optional<StoredBackup> choose(List<StoredBackup> backups, String at, Clock clock) {
 		if (isId(at)) {
 			return backups.stream().filter((one) -> one.id().startsWith(at)).findFirst();
 		}
-		double limit = at.equals("latest") ? Double.MAX_VALUE
-				: Double.parseDouble(TextFormat.epochSeconds("--at", at, clock));
-		return backups.stream()
+		double limit = at.equals("latest") ? Double.MAX_VALUE : Double
+			.parseDouble(TextFormat.epochSeconds("--at", at, clock))
+				+ (at.matches("today|yesterday|\\d{4}-\\d\\d-\\d\\d") ? Duration.ofDays(1).toSeconds() - 1.0 : 0);
+		Optional<StoredBackup> chosen = backups.stream()
 			.filter((one) -> one.isComplete() && (double) one.time().getEpochSecond() <= limit)
 			.max(Comparator.comparing(StoredBackup::time));
+		chosen.filter((one) -> at.equals("latest") && one.time().isAfter(clock.instant().plus(CLOCK_SKEW)))
+			.ifPresent((one) -> {
+				throw new CommandException(ExitStatus.FAILED, "The last backup of " + one.subject().title()
+						+ " has the time " + one.shownTime()
+						+ ", which lies in the future: correct this host's clock, or take the last backup up to now with --at now");
+			});
+		return chosen;
 	}
 
 }

@@ -85,14 +85,11 @@ final class Upload implements BackupDownload.Store {
 	@Override
 	public void commit(BackupDownload.Archive archive) throws IOException {
 		JsonNode manifest = archive.manifest();
-		List<String> tags = new ArrayList<>(
-				List.of(archive.errors().isEmpty() ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE,
-						StoredBackup.tag("host", CliJson.text(manifest, "dockerInstance"))));
+		List<String> tags = new ArrayList<>(BackupContents.tagsOf(manifest));
+		tags.add(archive.errors().isEmpty() ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE);
 		if (this.subject.isProject() && manifest.has("project")) {
 			tags.add(StoredBackup.STARTS);
 		}
-		manifest.path("volumes")
-			.forEach((volume) -> tags.add(StoredBackup.tag("volume", CliJson.text(volume, "Name"))));
 		commit(tags);
 	}
 

@@ -190,6 +190,7 @@ public final class BackupCommand implements Callable<Integer> {
 			.forEach((left) -> out.printNow(CliJson.text(left, "dockerInstance") + " would leave out "
 					+ CliJson.text(left, "path") + ": " + CliJson.text(left, "reason") + "."));
 		MovePreview.printMounts(preview, out);
+		BackupDownload.warnOfDrift(preview, this.parent);
 		this.errors = CliJson.texts(preview, "errors");
 	}
 

@@ -119,7 +119,13 @@ public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode
 		return new Archive(manifest, size, BackupInput.errorsOf(manifest));
 	}
 
+	static void warnOfDrift(JsonNode manifest, DockerModCommand command) {
+		CliJson.texts(manifest, BackupTrailer.DRIFT)
+			.forEach((drift) -> command.err().printNow("Warning: " + CliJson.text(manifest, "name") + ": " + drift));
+	}
+
 	private Archive confirmed(Archive archive) {
+		warnOfDrift(archive.manifest(), this.command);
 		for (JsonNode dump : archive.manifest().path(BackupTrailer.DUMPS)) {
 			if (!dump.path("copied").isEmpty()) {
 				this.command.err()

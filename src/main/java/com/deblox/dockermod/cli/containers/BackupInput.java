@@ -47,10 +47,9 @@ public final class BackupInput extends FilterInputStream {
 			return input.use(reader);
 		}
 		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					(isStandardInput(file) ? "Standard input" : file) + " cannot be read (" + TextFormat.reason(ex)
-							+ "): name a file that 'dockermod backup' has written",
-					ex);
+			throw new CommandException(ExitStatus.FAILED, (isStandardInput(file) ? "Standard input" : file)
+					+ " cannot be read (" + TextFormat.reason(ex)
+					+ "): name a file that 'dockermod backup' has written. To restore a nightly backup, add --at", ex);
 		}
 	}
 

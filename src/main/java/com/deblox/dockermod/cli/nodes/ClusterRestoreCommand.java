@@ -56,8 +56,8 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 	private List<String> joining = new ArrayList<>();
 
 	@Option(names = "--at", paramLabel = "TIME",
-			description = "Take the last complete backups up to this time (default: latest)")
-	private String at = "latest";
+			description = "Take the last complete backups up to this time (default: that of an unfinished restore, else latest)")
+	private @Nullable String at;
 
 	@Option(names = "--on", paramLabel = "OLD=NEW",
 			description = "The node for the projects of an old host. Can be repeated")
@@ -80,7 +80,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		JobSettings settings = JobSettings
 			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())
 			.withPassword(command.environment());
-		ClusterRestore restore = new ClusterRestore(command, settings, this.at, this.skipped, this.hosts);
+		ClusterRestore restore = new ClusterRestore(command, settings, time(), this.skipped, this.hosts);
 		ClusterSettings first = (this.networkInterface != null)
 				? planFirstHost(ClusterInterface.of(this.networkInterface), restore.cluster()) : null;
 		List<String> names = others.stream().flatMap((host) -> host.nodes().stream()).toList();
@@ -104,8 +104,16 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		say((status != ExitStatus.SUCCESS) ? "Not everything is back: fix the errors, and repeat the command."
 				: this.withoutProjects ? "To restore the projects, repeat the command without --no-projects."
 						: "The cluster is back. To go on with its nightly backups, run 'dockermod backups setup "
-								+ settings + "'.");
+								+ settings + restore.formerOptions() + "'.");
 		return status;
+	}
+
+	private String time() {
+		if (this.at != null) {
+			return this.at;
+		}
+		boolean isNew = this.networkInterface != null && !this.cluster.folder().isMember();
+		return isNew ? "latest" : ClusterRestore.findUnfinished(this.cluster.parent()).orElse("latest");
 	}
 
 	private List<JoiningHost> otherHosts() {

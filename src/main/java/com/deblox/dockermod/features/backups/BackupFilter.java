@@ -131,8 +131,8 @@ public final class BackupFilter implements EngineFilter {
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectCatalog catalog, ProjectBackups projectBackups,
 			BackupImages images, Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots,
-			SecretStore secrets, BackupProperties properties, RestoreCheck restoreCheck, UnpackedBackups unpacked,
-			FileHosts fileHosts) {
+			SecretStore secrets, BackupProperties properties, RestoreCheck restoreCheck, ExpectedData expected,
+			UnpackedBackups unpacked, FileHosts fileHosts) {
 
 		/** An older node asks for no dumps, because it would not list them all. */
 		BackupPlan plan(EngineRequest request) {

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -77,7 +78,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		List<String> errors = new ArrayList<>();
 		MoveSelection all = MoveSelection.ofBackup(self, order);
 		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> Dump.labelOf(Labels.BACKUP_LEAVE, one, self),
-				errors::add);
+				new ForeignDatabases(all, self).find(), errors::add);
 		MoveSelection selection = left.rest();
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		choice.keep(() -> files.pathsOf(order.name()));
@@ -211,8 +212,34 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 			.forEach(manifest.putArray(WRITTEN)::add);
 		this.dumps.forEach((one) -> manifest.withArrayProperty(BackupTrailer.DUMPS)
 			.add(JsonMapper.shared().<JsonNode>valueToTree(one.dump())));
+		externalVolumes().forEach((name) -> manifest.withArrayProperty(BackupTrailer.EXTERNAL).add(name));
+		ports().forEach((port) -> manifest.withArrayProperty(BackupTrailer.PORTS).add(port));
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
 		return manifest;
+	}
+
+	private Stream<String> externalVolumes() {
+		return this.selection.volumes()
+			.stream()
+			.filter((volume) -> this.selection.isProject()
+					&& !volume.label(Labels.PROJECT).equals(this.selection.order().name()))
+			.map(DockerObject::name)
+			.filter((name) -> !DockerFormat.isId(name) && !FileVolume.isName(name))
+			.filter((name) -> this.reports.stream()
+				.anyMatch((mount) -> mount.source().equals(name) && !mount.service().isEmpty()));
+	}
+
+	private Stream<String> ports() {
+		return this.selection.containers()
+			.stream()
+			.filter(ContainerDetails::isRunningOrRestarting)
+			.flatMap((one) -> one.settings().portBindings().propertyStream())
+			.flatMap((port) -> port.getValue()
+				.findValuesAsString("HostPort")
+				.stream()
+				.filter((number) -> number.matches("[1-9]\\d*"))
+				.map((number) -> number + port.getKey().replaceFirst("^\\d+", "")))
+			.distinct();
 	}
 
 	Summary summary(DataHost self, Predicate<String> isShared, BackupImages images, ProjectCatalog projects,

@@ -78,8 +78,19 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * @param copies the copies of tries that are not removed yet
 	 * @param successors the node that has taken the place of each host in a restore of
 	 * the cluster
+	 * @param recovery the last restore of the cluster
 	 */
-	public record Nightly(String cluster, boolean expected, List<Copy> copies, Map<String, String> successors) {
+	public record Nightly(String cluster, boolean expected, List<Copy> copies, Map<String, String> successors,
+			@Nullable Recovery recovery) {
+	}
+
+	/**
+	 * A restore of the cluster.
+	 *
+	 * @param at the time up to which it takes the backups
+	 * @param awaited what it has yet to bring back
+	 */
+	public record Recovery(String at, List<BackupSubject> awaited) {
 	}
 
 	/** The project as which a job tries one backup. */

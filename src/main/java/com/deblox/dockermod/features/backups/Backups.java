@@ -113,9 +113,10 @@ public final class Backups {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
-		Map<NodeName, BackupPlan.Summary> summaries = plan(found, mode, context, errors);
+		ObjectNode fields = JsonNodeFactory.instance.objectNode();
+		Map<NodeName, BackupPlan.Summary> summaries = plan(found, mode, context, errors, fields);
 		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
-		ObjectNode fields = accounts(found, summaries).setAll(definition(summaries));
+		fields.setAll(accounts(found, summaries)).setAll(definition(summaries));
 		InputStream blobs = new SequenceInputStream(
 				Objects.requireNonNullElse(openSnapshots(summaries, fields, errors), InputStream.nullInputStream()),
 				(withImages && fields.has(ProjectRestore.PROJECT)) ? this.images.save(summaries.values()
@@ -183,10 +184,10 @@ public final class Backups {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
-		Map<NodeName, BackupPlan.Summary> plans = plan(found, mode, context, errors);
 		ObjectNode preview = JsonNodeFactory.instance.objectNode()
 			.put("kind", subject.kind())
 			.put("name", subject.name());
+		Map<NodeName, BackupPlan.Summary> plans = plan(found, mode, context, errors, preview);
 		ArrayNode nodes = preview.putArray("nodes");
 		divide(subject, plans, mayBeEmpty, errors).forEach((node, part) -> {
 			BackupPlan.Summary plan = Objects.requireNonNull(plans.get(node));
@@ -254,10 +255,11 @@ public final class Backups {
 	}
 
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
-			RequestContext context, List<String> errors) {
+			RequestContext context, List<String> errors, ObjectNode manifest) {
 		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
 		this.expected.checkLabelsKnown(plans);
-		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context));
+		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context,
+				(drift) -> manifest.withArrayProperty(BackupTrailer.DRIFT).add(drift)));
 		return plans;
 	}
 

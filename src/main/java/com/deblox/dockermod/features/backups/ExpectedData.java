@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -20,6 +22,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -40,8 +43,12 @@ import tools.jackson.databind.JsonNode;
 record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHosts hosts, ProjectCatalog catalog,
 		ProjectBackups projects, BackupImages images, SecretStore secrets, RestoreCheck restoreCheck) {
 
-	/** Returns an error for each service whose data is missing, or can be. */
-	List<String> findMissing(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
+	/**
+	 * Returns an error for each service whose data is missing, or can be.
+	 * @param drift gets each {@link ConfigDrift}
+	 */
+	List<String> findMissing(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans, RequestContext context,
+			Consumer<String> drift) {
 		List<SavedContainer> saved = plans.values()
 			.stream()
 			.flatMap((plan) -> Stream.ofNullable(plan.containers()))
@@ -74,6 +81,7 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 		if (files == null || model == null) {
 			return findWithoutFiles(member, id, deployed.keySet(), replicas, plans.keySet());
 		}
+		findDrift(id, files, inspect(plans), context).forEach(drift);
 		List<String> errors = new ArrayList<>();
 		model.services().forEach((name, service) -> {
 			int count = Collections.frequency(replicas, name);
@@ -94,6 +102,35 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 			}
 		});
 		return errors;
+	}
+
+	private Stream<ContainerDetails> inspect(Map<NodeName, BackupPlan.Summary> plans) {
+		return plans.entrySet()
+			.stream()
+			.flatMap((plan) -> Objects.requireNonNullElse(plan.getValue().containers(), List.<SavedContainer>of())
+				.stream()
+				.flatMap((one) -> Stream
+					.ofNullable(this.hosts.open(plan.getKey(), RequestContext.ofNode()).client().find(one.name()))));
+	}
+
+	/**
+	 * Finds the {@link ConfigDrift} of a project's containers, unless compose cannot read
+	 * its files.
+	 */
+	List<String> findDrift(ProjectId id, SavedProject files, Stream<ContainerDetails> containers,
+			RequestContext context) {
+		List<ContainerDetails> all = files.layout().hasFilesOnHost()
+				? containers.filter((one) -> one.hasLabel(Labels.SERVICE) && !Project.isOneOff(one)).toList()
+				: List.of();
+		// the archive has the files of the last deploy if all containers are of it
+		ComposeModel model = all.stream().allMatch((one) -> this.catalog.isOfLastDeploy(id, one)) ? null
+				: read(files, context);
+		return (model == null) ? List.of()
+				: all.stream()
+					.filter(ContainerDetails::isRunningOrRestarting)
+					.flatMap((one) -> new ConfigDrift(model, one).describe().stream())
+					.distinct()
+					.toList();
 	}
 
 	/**

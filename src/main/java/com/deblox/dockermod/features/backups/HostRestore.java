@@ -84,9 +84,11 @@ record HostRestore(BackupFilter.Services services) {
 	private void restore(RestoreOrder order, @Nullable ProjectCopy copy) {
 		RestoreSelection choice = order.choice();
 		SavedProject project = order.saved().project();
-		MoveOrder.checkMatched(
-				choice.leave().stream().filter((left) -> !BackupTrailer.matches(order.manifest(), left)).toList(),
-				"the archive");
+		MoveOrder.checkMatched(choice.leave()
+			.stream()
+			.filter((left) -> !BackupTrailer.matches(order.manifest(),
+					choice.starts() ? left : left.replaceFirst("^[^/]+/", "")))
+			.toList(), "the archive");
 		ProjectChange change = ProjectChange.of(ProjectChange.Kind.RESTORE, order.context(),
 				order.saved().scopes(order.manifest(), volumes(order.manifest(), choice)));
 		if (choice.dryRun()) {
@@ -99,6 +101,10 @@ record HostRestore(BackupFilter.Services services) {
 			}
 			else if (project != null) {
 				new RestoreDeploy(order, project).run(copy);
+			}
+			else if (choice.replaces()) {
+				throw RestoreCheck.refusal(
+						"--replace needs a project's compose files, which the archive lacks: save today's data with 'dockermod backup', remove it, and restore with --folders in place of --replace");
 			}
 			else {
 				throw RestoreCheck
@@ -113,7 +119,14 @@ record HostRestore(BackupFilter.Services services) {
 		List<VolumeDetails> volumes = volumes(order.manifest(), order.choice());
 		for (VolumeDetails volume : volumes) {
 			checkName("volume", volume.exactName());
-			checkHolders(volume.name(), this.services.resources().nodes(ResourceEntry.Kind.VOLUME, volume.name()),
+			// NODE/NAME accepts a volume of the same name on another host
+			checkHolders(volume.name(),
+					this.services.resources()
+						.nodes(ResourceEntry.Kind.VOLUME, volume.name())
+						.stream()
+						.filter((node) -> node.equals(order.home())
+								|| !order.choice().leave().contains(node + "/" + volume.name()))
+						.toList(),
 					order);
 		}
 		FolderRestore folders = plan(order, volumes);
@@ -296,8 +309,9 @@ record HostRestore(BackupFilter.Services services) {
 						+ ". If that host is gone for good, run 'dockermod unregister " + node + "'");
 			}
 			if (!order.choice().replaces()) {
-				throw DataHost.refusal(HostVolumes.exists(name, node).getMessage()
-						+ (order.choice().starts() ? ", or let the restore set its data aside (--replace)" : ""));
+				throw DataHost.refusal(HostVolumes.exists(name, node).getMessage() + (order.choice().starts()
+						? ", or let the restore set its data aside (--replace)"
+						: node.equals(order.home()) ? "" : ", or keep both (--leave " + node + "/" + name + ")"));
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,14 +33,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 
-	private static final String REASON = "the label " + Labels.BACKUP_LEAVE + " names it";
+	static final String REASON = "the label " + Labels.BACKUP_LEAVE + " names it";
 
 	/**
 	 * Reads the labels.
+	 * @param foreign the reasons for the volumes and folders of {@link ForeignDatabases},
+	 * which are left out, too
 	 * @param errors gets the paths that are no mounts
 	 */
 	static LeftMounts of(MoveSelection all, NodeName node, Function<ContainerDetails, String> labels,
-			Consumer<String> errors) {
+			Map<String, String> foreign, Consumer<String> errors) {
 		List<MountReport> reports = new ArrayList<>();
 		List<ContainerDetails> containers = new ArrayList<>();
 		for (ContainerDetails container : all.containers()) {
@@ -48,10 +51,11 @@ record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 			ArrayNode kept = json.putArray("Mounts");
 			container.mounts().forEach((mount) -> {
 				// a deploy needs its own files
-				if (paths.remove(mount.destination()) && !FileVolume.isName(mount.name())
-						&& !isSubject(mount, all.order())) {
+				if ((paths.remove(mount.destination()) || foreign.containsKey(mount.sourceInSpec()))
+						&& !FileVolume.isName(mount.name()) && !isSubject(mount, all.order())) {
 					reports.add(new MountReport(node.value(), container.name(), container.label(Labels.SERVICE),
-							mount.destination(), mount.type(), mount.sourceInSpec(), null, REASON, null));
+							mount.destination(), mount.type(), mount.sourceInSpec(), null,
+							foreign.getOrDefault(mount.sourceInSpec(), REASON), null));
 				}
 				else {
 					kept.add(mount.json());
@@ -67,8 +71,8 @@ record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 					projectFiles(container)))
 			.flatMap((source) -> withFolder(source, all))
 			.toList();
-		List<String> left = reports.stream()
-			.flatMap((report) -> withFolder(report.source(), all))
+		List<String> left = Stream.concat(reports.stream().map(MountReport::source), foreign.keySet().stream())
+			.flatMap((source) -> withFolder(source, all))
 			.distinct()
 			// any other folder is saved only if a link of the remaining mounts leads
 			// there

@@ -205,7 +205,7 @@ final class MergedBackup extends ProducedStream {
 			return;
 		}
 		List.of("volumes", "folders", BackupPlan.WRITTEN, BackupPlan.SECRETS, ProjectRestore.SECRET_VERSIONS,
-				BackupTrailer.DUMPS)
+				BackupTrailer.DUMPS, BackupTrailer.EXTERNAL)
 			.forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
 
 	}

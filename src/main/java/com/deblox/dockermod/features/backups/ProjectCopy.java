@@ -84,7 +84,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		this.services = services;
 		this.name = Objects.requireNonNull(choice.copy());
 		this.layout = services.projectBackups().layoutOfCopy(this.name, original.owner(), FILE);
-		this.manifest = ((ObjectNode) saved).deepCopy().retain("format", "kind", "errors", ImageFiles.FIELD);
+		this.manifest = ((ObjectNode) saved).deepCopy()
+			.retain("format", "kind", "errors", BackupTrailer.DRIFT, ImageFiles.FIELD);
 	}
 
 	/** Plans the copy, and changes nothing. */
@@ -249,6 +250,10 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		return Objects.requireNonNullElse(earlier, volume);
 	}
 
+	boolean isNightly() {
+		return isNightly(this.choice);
+	}
+
 	String originalName() {
 		return this.original.name();
 	}
@@ -301,7 +306,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 
 	@Override
 	public boolean isLeft(String path) {
-		return UnixPaths.isIn(path, this.choice.leave());
+		return UnixPaths.isIn(path, this.choice.leave()) || (mountOf(path).isPresent()
+				&& mountsOf(path).allMatch((mount) -> mount.path("reason").asString("").equals(LeftMounts.REASON)));
 	}
 
 	@Override
@@ -319,10 +325,13 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	}
 
 	private Optional<JsonNode> mountOf(String path) {
+		return mountsOf(path).findFirst();
+	}
+
+	private Stream<JsonNode> mountsOf(String path) {
 		return this.saved.path("mounts")
 			.valueStream()
-			.filter((mount) -> UnixPaths.clean(mount.path("source").asString("")).equals(path))
-			.findFirst();
+			.filter((mount) -> UnixPaths.clean(mount.path("source").asString("")).equals(path));
 	}
 
 }

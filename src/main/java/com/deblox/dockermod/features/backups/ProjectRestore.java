@@ -49,6 +49,8 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	 */
 	static final String SECRET_VERSIONS = "secretVersions";
 
+	private static final String OLD_VALUE = "For a nightly backup, 'dockermod backups secret' prints the old value";
+
 	static ProjectRestore of(JsonNode manifest, DataHost self, BackupFilter.Services services) {
 		JsonMapper mapper = JsonMapper.shared()
 			.rebuild()
@@ -135,14 +137,15 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		current.forEach((name, secret) -> {
 			if (names.contains(name) && !versions.isEmpty() && !versions.contains(secret.id())) {
 				warn.accept("The secret " + name
-						+ " was set after the backup. If it is a password that the restored data has, too, that still has the old one: change it there, or set the old value again.");
+						+ " was set after the backup. If it is a password that the restored data has, too, that still has the old one: change it there, or set the old value again. "
+						+ OLD_VALUE + ".");
 			}
 		});
 	}
 
 	static String lackOfSecrets(Collection<String> names, String project) {
 		return "the cluster has no secret " + String.join(", ", names) + " for " + project
-				+ ": set each with 'dockermod secret set -p " + project + " NAME'";
+				+ ": set each with 'dockermod secret set -p " + project + " NAME'. " + OLD_VALUE;
 	}
 
 	@Nullable SavedContainer containerOf(Dump dump) {

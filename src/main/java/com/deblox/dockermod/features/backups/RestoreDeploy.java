@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
@@ -45,6 +48,7 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 				(copy != null && choice.dryRun()) ? copy.originalName() : null, this.order.context());
 		RestorePlan plan = new RestorePlan(this.order, project, deploy);
 		deploy.findings().warnings().forEach(report::warn);
+		DockerFormat.texts(this.order.manifest().path(BackupTrailer.DRIFT)).forEach(report::fail);
 		plan.parts()
 			.forEach((part) -> report.add(part.node(), part.volumes().keySet(), part.folders().keySet(),
 					part.replaced()));
@@ -55,7 +59,26 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 			report.put("loaded", plan.loadable());
 		}
 		else {
-			deploy(project, deploy, plan);
+			boolean isTry = copy != null && copy.isNightly();
+			deploy(project, deploy, plan, isTry);
+			if (isTry) {
+				reportUnchecked(projects.containersOf(project));
+			}
+		}
+	}
+
+	/** Without a health check, a service can fail on its data after the try has ended. */
+	private void reportUnchecked(List<ContainerSummary> containers) {
+		String services = containers.stream()
+			.filter((row) -> row.status().equals("running") && !row.statusText().contains("health"))
+			.map((row) -> row.label(Labels.SERVICE))
+			.distinct()
+			.sorted()
+			.collect(Collectors.joining(", "));
+		if (!services.isEmpty()) {
+			this.order.report()
+				.warn(BackupTrailer.NOT_TRIED + "Without a health check, the try shows only the start of " + services
+						+ ".");
 		}
 	}
 
@@ -81,7 +104,7 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 		});
 	}
 
-	private void deploy(SavedProject project, ProjectStarts.Preview deploy, RestorePlan plan) {
+	private void deploy(SavedProject project, ProjectStarts.Preview deploy, RestorePlan plan, boolean isTry) {
 		ProjectBackups projects = this.order.services().projectBackups();
 		RestoreReport report = this.order.report();
 		this.order.progress()
@@ -107,6 +130,11 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 		report.put("loaded", data.loaded());
 		report.put("started", outcome.error() == null);
 		data.formerVolume().ifPresent((volume) -> report.put("former", volume));
+		if (outcome.error() != null && isTry) {
+			// the job removes the copy at once, so no advice about it would help
+			report.fail(outcome.error());
+			return;
+		}
 		if (outcome.error() != null && !data.unloaded().isEmpty()) {
 			report.fail("The database of "
 					+ data.unloaded().stream().map(Dump::container).collect(Collectors.joining(", "))

@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -242,6 +243,11 @@ final class RestorePlan {
 			this.order.report()
 				.fail(container.name() + " ran at the time of the backup, and the compose files do not start it: "
 						+ "set its profile in COMPOSE_PROFILES in .env, or its replicas in the file.");
+		}
+		if (!container.running() && !container.imageId().isEmpty() && starts(container)
+				&& !this.deploy.model().isNeeded(container.service(), Dependency.COMPLETED)) {
+			this.order.report()
+				.warn(container.name() + " did not run at the time of the backup, and the compose files start it.");
 		}
 		container.anonymousVolumes()
 			.forEach((path, saved) -> parts().stream()

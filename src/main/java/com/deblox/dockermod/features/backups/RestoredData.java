@@ -11,13 +11,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,12 +72,17 @@ final class RestoredData implements DeployData {
 		ObjectNode manifest = ((ObjectNode) this.order.manifest()).deepCopy()
 			.retain("format", "kind", "name", "mounts")
 			.put(FORMER, true);
-		manifest.putPOJO(ProjectRestore.PROJECT,
-				Objects.requireNonNullElse(services.catalog().filesOf(project.name(), project.owner()), project));
-		List<SavedContainer> containers = new ArrayList<>(services.images()
-			.describe(current.stream()
-				.map((row) -> this.order.open(ProjectCatalog.nodeOf(row)).client().inspect(row.id()))
-				.toList()));
+		SavedProject files = Objects.requireNonNullElse(services.catalog().filesOf(project.name(), project.owner()),
+				project);
+		List<ContainerDetails> inspected = current.stream()
+			.map((row) -> this.order.open(ProjectCatalog.nodeOf(row)).client().inspect(row.id()))
+			.toList();
+		manifest.putPOJO(ProjectRestore.PROJECT, files);
+		manifest.putPOJO(BackupTrailer.DRIFT,
+				services.expected()
+					.findDrift(new ProjectId(project.name(), project.owner(), this.order.home().value()), files,
+							inspected.stream(), this.order.context()));
+		List<SavedContainer> containers = new ArrayList<>(services.images().describe(inspected));
 		this.order.saved()
 			.containers()
 			.stream()

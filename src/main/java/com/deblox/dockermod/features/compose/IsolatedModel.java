@@ -290,7 +290,7 @@ public final class IsolatedModel {
 	/** What the copy has in the place of the paths of the original's host. */
 	public interface Sources {
 
-		/** Whether the client has left a path out. */
+		/** Whether the client or a label has left a path out. */
 		boolean isLeft(String path);
 
 		/** Returns the copy's own path of a file that the cluster keeps. */

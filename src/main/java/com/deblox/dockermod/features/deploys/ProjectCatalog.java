@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -89,9 +90,7 @@ public final class ProjectCatalog {
 			return now;
 		}
 		List<ContainerSummary> rows = containersOf(project);
-		if (rows.isEmpty() || !rows.stream()
-			.allMatch((row) -> Stream.ofNullable(last.described().services().get(row.label(Labels.SERVICE)))
-				.anyMatch((had) -> had.hash().equals(row.label(Labels.CONFIG_HASH))))) {
+		if (rows.isEmpty() || !rows.stream().allMatch((row) -> isOf(last, row))) {
 			return now;
 		}
 		Map<String, String> texts = new TreeMap<>(last.files());
@@ -111,6 +110,16 @@ public final class ProjectCatalog {
 			});
 		}
 		return new SavedProject(now.name(), now.owner(), last.layout(), texts);
+	}
+
+	/** Whether a container has the settings that the last deploy gave its service. */
+	public boolean isOfLastDeploy(ProjectId project, ContainerView container) {
+		return this.history.of(project).stream().limit(1).anyMatch((last) -> isOf(last, container));
+	}
+
+	private static boolean isOf(Deploy deploy, ContainerView container) {
+		return Stream.ofNullable(deploy.described().services().get(container.label(Labels.SERVICE)))
+			.anyMatch((had) -> had.hash().equals(container.label(Labels.CONFIG_HASH)));
 	}
 
 	/** Returns the homes of an owner's project with containers, volumes or networks. */

@@ -48,11 +48,11 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	void expect(boolean expected) {
 		this.records.change(BackupSubject.CLUSTER, (last) -> {
 			BackupRecord.Nightly before = Objects.requireNonNullElseGet(last.nightly(),
-					() -> new BackupRecord.Nightly(randomId(), !expected, List.of(), Map.of()));
+					() -> new BackupRecord.Nightly(randomId(), !expected, List.of(), Map.of(), null));
 			return (before.expected() == expected) ? last
 					: new BackupRecord(last.subject(), Math.max(this.clock.millis(), last.changed() + 1),
-							last.completed(), "", null, null,
-							new BackupRecord.Nightly(before.cluster(), expected, before.copies(), before.successors()));
+							last.completed(), "", null, null, new BackupRecord.Nightly(before.cluster(), expected,
+									before.copies(), before.successors(), before.recovery()));
 		});
 	}
 
@@ -76,7 +76,7 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 
 	private void changeCopies(UnaryOperator<Stream<BackupRecord.Copy>> change) {
 		change((before) -> new BackupRecord.Nightly(before.cluster(), before.expected(),
-				change.apply(before.copies().stream()).toList(), before.successors()));
+				change.apply(before.copies().stream()).toList(), before.successors(), before.recovery()));
 	}
 
 	/** A node also gets the names that its predecessor had got in an earlier restore. */
@@ -94,7 +94,8 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 			all.replaceAll((former, node) -> added.getOrDefault(node, node));
 			all.putAll(added);
 			all.entrySet().removeIf((one) -> one.getKey().equals(one.getValue()));
-			return new BackupRecord.Nightly(before.cluster(), before.expected(), before.copies(), all);
+			return new BackupRecord.Nightly(before.cluster(), before.expected(), before.copies(), all,
+					before.recovery());
 		});
 	}
 
@@ -107,6 +108,17 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		Map<String, String> successors = new TreeMap<>(nightly.successors());
 		this.nodes.allKnown().forEach((node) -> successors.remove(node.name().value()));
 		return successors;
+	}
+
+	BackupRecord.Recovery recovery() {
+		BackupRecord.Nightly nightly = this.records.get(BackupSubject.CLUSTER).nightly();
+		return (nightly != null && nightly.recovery() != null) ? nightly.recovery()
+				: new BackupRecord.Recovery("", List.of());
+	}
+
+	void await(String at, List<BackupSubject> subjects) {
+		change((before) -> new BackupRecord.Nightly(before.cluster(), before.expected(), before.copies(),
+				before.successors(), new BackupRecord.Recovery(at, subjects)));
 	}
 
 	private void change(UnaryOperator<BackupRecord.Nightly> change) {
@@ -127,6 +139,10 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 
 	void restored(BackupSubject subject, boolean worked, String error, String untried) {
 		this.records.change(subject, (last) -> last.restored(this.clock.millis(), worked, error, untried));
+		BackupRecord.Recovery recovery = recovery();
+		if (worked && recovery.awaited().contains(subject)) {
+			await(recovery.at(), recovery.awaited().stream().filter((one) -> !one.equals(subject)).toList());
+		}
 	}
 
 	@Override

@@ -59,7 +59,7 @@ class NightlyController {
 	Map<String, Object> show(HttpServletRequest request) {
 		administrator(request);
 		return Map.of("cluster", this.nightly.clusterId(), "successors", this.nightly.successors(), "restored",
-				this.nightly.records().restored());
+				this.nightly.records().restored(), "recovery", this.nightly.recovery());
 	}
 
 	@PostMapping("/cluster/backups/nightly")
@@ -90,18 +90,25 @@ class NightlyController {
 		JsonNode report = JsonBodies.read(request.getInputStream(), administrator(request));
 		JsonNode subject = report.path("restore");
 		String error = report.path("error").asString("");
-		if (subject.isMissingNode()) {
+		if (report.has("recovery")) {
+			this.nightly.await(report.at("/recovery/at").asString(""),
+					report.at("/recovery/awaited").valueStream().map(NightlyController::subjectOf).toList());
+		}
+		else if (subject.isMissingNode()) {
 			this.nightly.ended(error);
 		}
 		else if (subject.path("name").asString("").isEmpty()) {
 			throw BadRequests.badRequest("The field \"restore\" has no name: send a subject of GET /cluster/backups");
 		}
 		else {
-			this.nightly.restored(
-					new BackupSubject(subject.path("kind").asString(""), subject.path("name").asString(""),
-							subject.path("owner").asString(""), subject.path("from").asString("")),
-					report.path("worked").asBoolean(false), error, report.path("untried").asString(""));
+			this.nightly.restored(subjectOf(subject), report.path("worked").asBoolean(false), error,
+					report.path("untried").asString(""));
 		}
+	}
+
+	private static BackupSubject subjectOf(JsonNode json) {
+		return new BackupSubject(json.path("kind").asString(""), json.path("name").asString(""),
+				json.path("owner").asString(""), json.path("from").asString(""));
 	}
 
 	@PostMapping("/cluster/backups/successors")

@@ -88,6 +88,27 @@ class BackupsCommandTests {
 	}
 
 	@Test
+	void hostWithoutItsOwnNumberKeepsAsManyWeeksAsAnother() throws IOException {
+		setUp();
+		for (int month = 1; month < 10; month++) {
+			restic("backup --stdin --stdin-filename shop.tar --time '2020-0" + month
+					+ "-01 03:00:00' --tag dockermod,cluster=c1,kind=project,name=shop,result=complete <nightly.env");
+		}
+		serve(archive("{}"));
+		run(0, "backups run --keep-weeks 52");
+		run(0, "backups run");
+		assertThat(run(0, "backups -p shop -q")).hasLineCount(11);
+	}
+
+	@Test
+	void damageOfTheStoredDataFailsTheNight() throws IOException {
+		setUp();
+		restic("backup --stdin --tag foreign <nightly.env; truncate -s -1 \"$RESTIC_REPOSITORY\"/data/*/*");
+		serve(archive("{}"));
+		assertThat(run(4, "backups run")).contains("The check of the repository has failed");
+	}
+
+	@Test
 	void lastBackupWhoseTryWorkedOutlivesLaterOnes() throws IOException {
 		setUp();
 		List<String> tries = List.of("worked", "worked", "verified", "failed");

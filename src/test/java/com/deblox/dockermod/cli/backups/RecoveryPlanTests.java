@@ -1,8 +1,12 @@
 package com.deblox.dockermod.cli.backups;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import com.deblox.dockermod.cli.containers.ArchiveSubject;
+import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +16,56 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests for {@link RecoveryPlan}.
  */
 class RecoveryPlanTests {
+
+	@Test
+	void hostsWithTheSamePortStayApart() {
+		List<StoredBackup> backups = List.of(backup("{'dockerInstance': 'large'}", 90),
+				backup("{'dockerInstance': 'a', 'ports': ['80/tcp']}", 2),
+				backup("{'dockerInstance': 'b', 'ports': ['80/tcp']}", 1));
+		RecoveryPlan plan = new RecoveryPlan(backups.getFirst(), new ClusterBackup(CliJson.read("{}")), backups,
+				List.of(), List.of(), List.of());
+		assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of()))
+			.isEqualTo(Map.of("large", "x", "a", "y", "b", "x"));
+		assertThat(new RestoreSurroundings(backups.get(2).contents(), List.of(backups.get(1).contents()),
+				Map.of("a", "x", "b", "x"))
+			.findObstacle(List.of())
+			.orElseThrow()).contains("the port 80/tcp on x", "--on b=NODE");
+	}
+
+	@Test
+	void folderComesFromTheProjectThatWritesToIt() {
+		BackupContents browser = backup(
+				"{'folders': ['/media', '/srv', '/db', '/far'], 'writtenFolders': ['/media', '/db', '/far']}", 1)
+			.contents();
+		BackupContents shop = backup(
+				"""
+						{'folders': ['/media/in', '/srv/shop', '/db', '/far'], 'writtenFolders': ['/media/in', '/srv/shop', '/db', '/far'],
+						'mounts': [{'source': '/db', 'database': 'postgres'}, {'source': '/far', 'dockerInstance': 'other'}]}""",
+				1)
+			.contents();
+		assertThat(browser.sharedWith(shop)).containsExactly("/media/in", "/srv/shop");
+		assertThat(shop.sharedWith(browser)).isEmpty();
+		assertThat(List.of(browser.surrounds(shop), shop.surrounds(browser), shop.surrounds(shop)))
+			.containsExactly(true, false, false);
+	}
+
+	@Test
+	void volumeOfAForgottenHostIsMissedUnlessItIsBack() {
+		ClusterBackup before = new ClusterBackup(CliJson
+			.read("""
+					{"hosts": ["a", "b"], "subjects": [{"kind": "volume", "name": "removed", "from": "a"},
+					{"kind": "volume", "name": "lost", "from": "b"}, {"kind": "volume", "name": "moved", "from": "b"}]}"""));
+		assertThat(before.lostWithHosts(new ClusterBackup(CliJson.read("{\"hosts\": [\"a\"]}")),
+				List.of(new ArchiveSubject("volume", "moved", "", "a"))))
+			.extracting(ArchiveSubject::name)
+			.containsExactly("lost");
+	}
+
+	private static StoredBackup backup(String manifest, int size) {
+		List<String> tags = new ArrayList<>(BackupContents.tagsOf(CliJson.read(manifest.replace('\'', '"'))));
+		tags.addAll(List.of(StoredBackup.STARTS, StoredBackup.tag("size", size)));
+		return new StoredBackup("", Instant.EPOCH, "", tags);
+	}
 
 	@Test
 	void skipMeansExactlyOneSubject() {

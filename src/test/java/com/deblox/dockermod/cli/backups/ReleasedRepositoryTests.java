@@ -3,7 +3,9 @@ package com.deblox.dockermod.cli.backups;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +16,7 @@ import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
@@ -47,8 +50,8 @@ class ReleasedRepositoryTests {
 					List.of(removed, shop, backup(4, "kind=project,name=shop,result=incomplete"), cluster, later));
 			given(repository.open(cluster))
 				.willAnswer((call) -> new ByteArrayInputStream(sample.written().getBytes(StandardCharsets.UTF_8)));
-			RecoveryPlan plan = RecoveryPlan.of(repository, "latest", List.of(), Released.CLOCK);
-			assertThat(plan.backups()).containsExactly(shop, later);
+			RecoveryPlan plan = RecoveryPlan.of(repository, "latest", List.of(), clockOn(9));
+			assertThat(plan.backups()).containsExactly(later, shop);
 			assertThat(plan.leftOut()).containsExactly(removed);
 			assertThat(plan.missing()).extracting(ArchiveSubject::title).containsExactly("ann/blog");
 			assertThat(plan.cluster().secrets()).containsExactly("the-secret");
@@ -60,9 +63,28 @@ class ReleasedRepositoryTests {
 				.isEqualTo(Map.of("a", "y", "b", "x", "c", "x"));
 			assertThat(plan.containers()).extracting(ArchiveSubject::name).containsExactly("lone");
 			for (String at : List.of(cluster.shownTime(), cluster.shortId())) {
-				assertThat(RecoveryPlan.of(repository, at, List.of(), Released.CLOCK).backups()).containsExactly(shop);
+				assertThat(RecoveryPlan.of(repository, at, List.of(), clockOn(9)).backups()).containsExactly(shop);
 			}
 		}
+	}
+
+	@Test
+	void backupFromTheFutureIsNotTakenForTheLatest() {
+		List<StoredBackup> backups = List.of(backup(1, "result=complete"), backup(8, "result=complete"));
+		assertThatThrownBy(() -> StoredBackup.choose(backups, "latest", clockOn(2))).hasMessageContaining("--at now");
+		assertThat(StoredBackup.choose(backups, "now", clockOn(2))).contains(backups.getFirst());
+	}
+
+	@Test
+	void dayIncludesItsNight() {
+		List<StoredBackup> backups = List.of(backup(1, "result=complete"), backup(2, "result=complete"),
+				backup(3, "result=complete"));
+		assertThat(List.of("2026-01-02", "yesterday"))
+			.allSatisfy((at) -> assertThat(StoredBackup.choose(backups, at, clockOn(3))).contains(backups.get(1)));
+	}
+
+	private static Clock clockOn(int day) {
+		return Clock.fixed(Instant.parse("2026-01-0" + day + "T12:00:00Z"), ZoneOffset.UTC);
 	}
 
 	private static StoredBackup backup(int day, String tags) {

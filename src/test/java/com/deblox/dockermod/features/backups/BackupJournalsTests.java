@@ -262,7 +262,7 @@ class BackupJournalsTests {
 			ToolContainers tools = new ToolContainers(() -> this.services.self());
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), mock(), mock(), mock(),
 					this.node.holds, this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(),
-					mock(), new BackupProperties(null, Duration.ofHours(1)), mock(), mock(), mock());
+					mock(), new BackupProperties(null, Duration.ofHours(1)), mock(), mock(), mock(), mock());
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {

@@ -1,10 +1,12 @@
 package com.deblox.dockermod.features.backups;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -69,6 +71,7 @@ class DataChecksTests {
 	void servicesStartOnThisHost() {
 		when(this.hosts.nodes().self()).thenReturn(SELF);
 		when(this.hosts.open(any(), any())).thenReturn(this.host);
+		when(this.host.client()).thenReturn(mock(EngineClient.class));
 		when(this.placement.preview(any())).thenReturn(this.places);
 		when(this.places.nodes()).thenReturn(List.of(SELF));
 	}
@@ -173,7 +176,7 @@ class DataChecksTests {
 				new ExpectedData(containers, this.resources, this.hosts, catalog, this.projects, mock(), mock(),
 						this.check)
 					.findMissing(new MoveOrder("project", "p", null, null, null, List.of(), false), Map.of(SELF, plan),
-							RequestContext.ofNode()));
+							RequestContext.ofNode(), new ArrayList<String>()::add));
 	}
 
 	private void services(String services) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.MountPoint;
@@ -70,7 +71,7 @@ class DatabaseTests {
 						List.of(container("/all, /db, /cache/, /typo", "/srv:/all", "/srv/db:/db",
 								"/srv/db/cache:/cache"), container("", "/srv/db:/data")),
 						List.of(), List.of()),
-				new NodeName("a"), (one) -> one.label(Labels.BACKUP_LEAVE), errors::add);
+				new NodeName("a"), (one) -> one.label(Labels.BACKUP_LEAVE), Map.of(), errors::add);
 		assertThat(left.rest().order().leave()).containsExactly("/srv/db/cache");
 		assertThat(left.rest().containers().stream().flatMap(ContainerDetails::mounts))
 			.extracting(MountPoint::destination)

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.nightly;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ class NightlyLabTests extends LabTests {
 		assertThat(node1.send("POST", "/cluster/backups/successors", "{\"node3\": \"node3\"}").status()).isEqualTo(204);
 		MoveLab.clear();
 		for (String node : Lab.NODES) {
-			Stream.of("shop", "wiki")
+			Stream.of("shop", "wiki", "old")
 				.forEach((name) -> await(30)
 					.until(() -> node1.send("DELETE", "/cluster/projects/" + name + "/files?node=" + node)
 						.status() == 204));
@@ -113,6 +114,41 @@ class NightlyLabTests extends LabTests {
 			.containsPattern("shop .* restored earlier");
 		shell(FireDrill.CHECK);
 		dockermod(0, "backups run --dry-run");
+	}
+
+	@Test
+	void clusterComesBackWithSharedDataNamesakesAndAStoppedProject() {
+		MoveLab.onDaemon("node1", "volume create films");
+		shell("""
+				project() { mkdir $1; echo "{services: {db: {image: busybox, command: sleep 100000, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}, $2}}, volumes: {$3}}" >$1/compose.yaml
+				  dockermod deploy --from-checkout --pull never --project-directory $1 --on node1; }
+				mkdir inbox
+				project shop "volumes: ['$PWD/inbox:/inbox']"
+				project wiki "volumes: ['$PWD/inbox:/inbox', 'films:/films'], labels: {dockermod.backup.leave: /films}" 'films: {external: true}'
+				project old "volumes: ['data:/data']" 'data: {}'
+				docker stop old-db-1; echo night >inbox/file
+				""");
+		List.of("node2", "node3")
+			.forEach((node) -> MoveLab.onDaemon(node, "run --rm -v agent:/d busybox touch /d/" + node));
+		dockermod(0, "backups run");
+		burn();
+		shell("rm -r inbox");
+		String restore = "cluster restore " + repository() + " --directory " + this.folder;
+		this.softly.assertThat(dockermod(4, restore + " --dry-run --on node3=node2"))
+			.contains("external volume films", "has the volume agent on node2, too");
+		this.softly.assertThat(dockermod(4, restore))
+			.containsPattern("wiki .* failed")
+			.containsPattern("old .* restored, stopped");
+		this.softly.assertThat(MoveLab.onDaemon("node1", "run --rm -v agent:/d busybox ls /d")).contains("node3");
+		this.softly.assertThat(MoveLab.onDaemon("node2", "run --rm -v agent:/d busybox ls /d")).contains("node2");
+		this.softly.assertThat(dockermod(4, "backups run")).contains("wiki has not come back");
+		MoveLab.onDaemon("node1", "volume create films");
+		shell("echo today >inbox/file");
+		this.softly.assertThat(dockermod(0, restore))
+			.containsPattern("wiki .* node1 +restored")
+			.contains("inbox comes from the backup of shop");
+		shell("docker exec wiki-db-1 grep today /inbox/file");
+		this.softly.assertThat(MoveLab.containers("node1")).doesNotContain("old-db-1");
 	}
 
 	/** Leaves two hosts that have only the secret, which all nodes of a lab share. */
@@ -167,6 +203,9 @@ class NightlyLabTests extends LabTests {
 				() -> assertThat(node2.send("GET", "/cluster/problems").toString()).doesNotContain("restore-failed"));
 
 		this.softly.assertThat(dockermod(0, "backups -p shop --format {{.Try}}")).isEqualTo("failed\nworked\n");
+		node1.send("PUT", "/cluster/secrets/WORD?project=shop", "{\"value\": \"rotated\"}");
+		this.softly.assertThat(dockermod(0, "backups secret shop WORD")).isEqualTo("swordfish");
+		this.softly.assertThat(dockermod(1, "backups secret shop OTHER")).contains("has no secret OTHER");
 	}
 
 	@Test
@@ -232,7 +271,7 @@ class NightlyLabTests extends LabTests {
 		CommandResult result = CommandResult.with(
 				Map.of("DOCKERMOD_NODE", node1.uri(), "DOCKERMOD_TOKEN", node1.token(), "PATH", System.getenv("PATH"),
 						"HOME", this.folder.toString(), "RESTIC_REPOSITORY", repository(), "RESTIC_PASSWORD", "test"),
-				false, words.split(" ", -1));
+				Clock.systemUTC(), words.split(" ", -1));
 		LoggerFactory.getLogger(getClass()).info("dockermod {}\n{}{}", words, result.out(), result.err());
 		this.softly.assertThat(result.status()).as("%s: %s", words, result).isEqualTo(status);
 		return result.out() + result.err();

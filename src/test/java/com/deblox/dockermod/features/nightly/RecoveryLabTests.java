@@ -48,7 +48,10 @@ class RecoveryLabTests {
 		this.hosts.forEach((host) -> host.shell("systemctl restart ssh"));
 		for (DebianHost host : List.of(first, second)) {
 			install(host);
-			host.shell("sed -i 's/containers: 50/containers: 47/' /etc/dockermod/limits.yaml");
+			// with cgroups v1 on this machine, the hosts have no controller for a limit
+			// of CPUs
+			host.shell(
+					"sed -i 's/containers: 50/containers: 47/; s/ processors: 20/ processors: unlimited/' /etc/dockermod/limits.yaml");
 		}
 		first.shell(
 				"dockermod cluster create --interface eth0 && dockermod cluster invite | ssh debian2 dockermod cluster join --interface eth0");

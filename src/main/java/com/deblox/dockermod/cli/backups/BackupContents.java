@@ -1,0 +1,161 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.cli.output.CliJson;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What an archive has and needs. The tags of its snapshot say so, because the manifest is
+ * at the end of the archive, and a plan cannot read them all.
+ */
+record BackupContents(StoredBackup backup) {
+
+	private static final String STOPPED = "stopped";
+
+	/** The tag of a folder that the containers only read. */
+	private static final String READ = "folder-read";
+
+	/** The tag of a folder to which they write, and of which it has a plain copy. */
+	private static final String WRITTEN = "folder-written";
+
+	/**
+	 * The tag of such a folder with a labelled database, or with a part that is left out.
+	 */
+	private static final String PARTIAL = "folder-partial";
+
+	static List<String> tagsOf(JsonNode manifest) {
+		List<String> tags = new ArrayList<>();
+		tags.add(StoredBackup.tag("host", CliJson.text(manifest, "dockerInstance")));
+		manifest.path("volumes")
+			.forEach((volume) -> tags
+				.add(StoredBackup.tag(volume.has("CopyOf") ? "copy" : "volume", CliJson.text(volume, "Name"))));
+		for (String folder : CliJson.texts(manifest, "folders")) {
+			if (mountsIn(folder, manifest)
+				.allMatch((mount) -> mount.path("dockerInstance").equals(manifest.path("dockerInstance")))) {
+				tags.add(StoredBackup.tag(!CliJson.texts(manifest, "writtenFolders").contains(folder) ? READ
+						: isWhole(folder, manifest) ? WRITTEN : PARTIAL, folder));
+			}
+		}
+		CliJson.texts(manifest, BackupTrailer.EXTERNAL).forEach((name) -> tags.add(StoredBackup.tag("external", name)));
+		CliJson.texts(manifest, BackupTrailer.PORTS).forEach((port) -> tags.add(StoredBackup.tag("port", port)));
+		CliJson.texts(manifest, "secretVersions").forEach((id) -> tags.add(StoredBackup.tag("secret", id)));
+		JsonNode containers = manifest.path("containers");
+		if (!containers.isEmpty() && containers.valueStream().noneMatch((one) -> one.path("running").asBoolean(true))) {
+			tags.add(STOPPED);
+		}
+		return tags;
+	}
+
+	/** Whether the archive has a plain copy of all that lies in a folder. */
+	private static boolean isWhole(String folder, JsonNode manifest) {
+		return mountsIn(folder, manifest).noneMatch((mount) -> mount.has("reason") || mount.has("database"))
+				&& manifest.path("leftOut")
+					.findValuesAsString("path")
+					.stream()
+					.noneMatch((path) -> UnixPaths.isIn(path, List.of(folder)));
+	}
+
+	private static Stream<JsonNode> mountsIn(String folder, JsonNode manifest) {
+		return manifest.path("mounts")
+			.valueStream()
+			.filter((mount) -> UnixPaths.isIn(CliJson.text(mount, "source"), List.of(folder))
+					|| UnixPaths.isIn(CliJson.text(mount, "copy"), List.of("folders" + folder)));
+	}
+
+	String host() {
+		return this.backup.value("host");
+	}
+
+	/** Returns the random ids of the versions of its secrets. */
+	List<String> secretVersions() {
+		return this.backup.values("secret");
+	}
+
+	boolean wasStopped() {
+		return this.backup.starts() && this.backup.tags().contains(STOPPED);
+	}
+
+	/**
+	 * Whether the restore of a cluster starts it. A deploy cannot give one project
+	 * several homes.
+	 */
+	boolean isToStart() {
+		return this.backup.starts() && !wasStopped() && this.backup.subject().from().isEmpty();
+	}
+
+	List<String> volumes() {
+		return this.backup.values("volume");
+	}
+
+	boolean hasExternalVolumes() {
+		return !this.backup.values("external").isEmpty();
+	}
+
+	/** Returns the external volumes that its start needs, and that the archive lacks. */
+	Stream<String> neededVolumes() {
+		return this.backup.values("external").stream().filter((name) -> isToStart() && !volumes().contains(name));
+	}
+
+	/**
+	 * Returns the volumes and folders that another archive has, too. Those of other hosts
+	 * can share only network storage.
+	 */
+	List<String> sharedWith(BackupContents other) {
+		// a restore refuses to leave out all that it has, unless it starts a project
+		Stream<String> folders = borrowedFolders(other).filter((path) -> isToStart() || !volumes().isEmpty());
+		return Stream
+			.of(common("copy", other), common("volume", other).filter((name) -> host().equals(other.host())), folders)
+			.flatMap(Function.identity())
+			.distinct()
+			.toList();
+	}
+
+	/** Whether it has a copy of a folder to which another backup has the better claim. */
+	boolean surrounds(BackupContents other) {
+		return borrowedFolders(other).anyMatch((path) -> !this.backup.values(WRITTEN).contains(path));
+	}
+
+	/**
+	 * Finds the folders to which another project writes, and which are its own folders or
+	 * lie in them.
+	 */
+	private Stream<String> borrowedFolders(BackupContents other) {
+		List<String> read = this.backup.values(READ);
+		List<String> written = this.backup.values(WRITTEN);
+		return !host().equals(other.host()) ? Stream.empty()
+				: Stream.concat(
+						other.backup.values(WRITTEN)
+							.stream()
+							.filter((path) -> UnixPaths.isIn(path, read) || UnixPaths.isIn(path, written)),
+						other.backup.values(PARTIAL)
+							.stream()
+							.filter((path) -> UnixPaths.isIn(path, read) && !read.contains(path)));
+	}
+
+	/** Returns the names of the volumes of which another host had one of its own. */
+	List<String> namesakesIn(BackupContents other) {
+		return host().equals(other.host()) ? List.of() : common("volume", other).toList();
+	}
+
+	/** Names what keeps the backups of two hosts from sharing one. */
+	Optional<String> findConflict(BackupContents other) {
+		return Stream
+			.concat(namesakesIn(other).stream().map("the volume "::concat),
+					common("port", other)
+						.filter((port) -> isToStart() && other.isToStart() && !host().equals(other.host()))
+						.map("the port "::concat))
+			.findFirst();
+	}
+
+	private Stream<String> common(String tag, BackupContents other) {
+		return this.backup.values(tag).stream().filter(other.backup.values(tag)::contains);
+	}
+
+}
