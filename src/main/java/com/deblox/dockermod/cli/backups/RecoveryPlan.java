@@ -70,8 +70,7 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 				plan.missing.add(subject);
 			}
 		}
-		// shared data comes from the archive of its own project, and else from the newest
-		// one
+		// shared data comes from its own project's archive, or else from the newest
 		List<BackupContents> outer = plan.contents().filter((one) -> plan.contents().anyMatch(one::surrounds)).toList();
 		plan.backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(one.contents()))
 			.thenComparing((one) -> one.contents().hasExternalVolumes())

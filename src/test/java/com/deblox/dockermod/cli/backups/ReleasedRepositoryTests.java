@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.backups;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -31,6 +32,12 @@ class ReleasedRepositoryTests {
 			StoredBackup backup = StoredBackup.of(CliJson.read(sample.written()));
 			assertThat(backup.subject()).isEqualTo(new ArchiveSubject("project", "shop", "@dev", "node1"));
 			assertThat(backup.tried()).isEqualTo(StoredBackup.WORKED);
+			assertThat(backup.contents().sharedWith(backup.contents())).containsExactly("share.copy", "shop_data",
+					"/srv/shop");
+			assertThat(backup.contents().secretVersions()).containsExactly("5e");
+			assertThat(List.of(backup.contents().wasStopped(), backup.contents().hasExternalVolumes()))
+				.containsOnly(true);
+			assertThat(new JobSettings(Path.of(""), Map.of()).weeks(List.of(backup))).isEqualTo(52);
 			assertThat(backup.mark()).isEqualTo("upload=3f");
 			assertThat(backup.file()).isEqualTo("/" + StoredBackup.fileOf(backup.subject()));
 			assertThat(List.of(backup.isComplete(), backup.starts(), backup.size(), backup.shownTime()))
