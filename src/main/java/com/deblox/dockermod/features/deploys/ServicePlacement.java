@@ -16,6 +16,7 @@ import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PullPolicy;
+import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
@@ -25,7 +26,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks the placement where the rules of a service send it, before it has a container. */
-public record ServicePlacement(Placement placement, ResourceIndex resources, DataHosts hosts) {
+public record ServicePlacement(Placement placement, ResourceIndex resources, DataHosts hosts, PlaceClaims claims) {
 
 	/**
 	 * Returns the host that the rules choose, which is the home if they allow it, or
@@ -61,6 +62,9 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 				.distinct()
 				.filter((key) -> isNewAndPlain(plan.model().entry("volumes", key)))
 				.toList();
+			missing
+				.forEach((key) -> releaseIfRemoved(ComposeModel.text(plan.model().entry("volumes", key).path("name")),
+						context));
 			if (!missing.isEmpty()) {
 				NodeName preferred = keys.stream()
 					.filter((key) -> !key.endsWith(FileVolume.KEY))
@@ -74,6 +78,18 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 						.client()
 						.createVolume(specOf(key, plan))));
 			}
+		}
+	}
+
+	/**
+	 * The claim of a new volume outlives its removal at the daemon by some seconds, and
+	 * would draw the whole project away from its home.
+	 */
+	private void releaseIfRemoved(String volume, RequestContext context) {
+		NodeName claimed = this.claims.find(PlaceClaims.Kind.VOLUME, volume);
+		if (claimed != null && this.hosts.nodes().up().contains(claimed)
+				&& this.hosts.open(claimed, context.privileged()).client().findVolume(volume) == null) {
+			this.claims.release(PlaceClaims.Kind.VOLUME, volume);
 		}
 	}
 

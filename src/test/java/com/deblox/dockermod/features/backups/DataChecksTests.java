@@ -65,7 +65,7 @@ class DataChecksTests {
 	private final ProjectBackups projects = mock();
 
 	private final RestoreCheck check = new RestoreCheck(this.hosts, this.resources,
-			new ServicePlacement(this.placement, this.resources, this.hosts), mock());
+			new ServicePlacement(this.placement, this.resources, this.hosts, mock()), mock());
 
 	@BeforeEach
 	void servicesStartOnThisHost() {

@@ -83,6 +83,14 @@ class RestoreHostsLabTests extends LabTests {
 	}
 
 	@Test
+	void volumeThatWasJustRemovedAtItsDaemonDrawsNoProjectThere() throws IOException {
+		docker("volume create wiki_data");
+		MoveLab.onDaemon("node1", "volume rm wiki_data");
+		deploy("node3", "{services: {web: {image: busybox, IDLE, volumes: ['data:/data']}}, volumes: {data: {}}}");
+		assertThat(MoveLab.hostOf("wiki-web-1")).isEqualTo("node3");
+	}
+
+	@Test
 	void restoreNeverLoadsADumpOverTheFolderOfAnotherHost() throws IOException {
 		deploy("node1",
 				"""
