@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.help.ManualPage;
 import com.deblox.dockermod.cli.help.WrongUsage;
 import com.deblox.dockermod.cli.output.LinePrinter;
+import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -220,6 +222,18 @@ public final class DockerModCommand implements Runnable {
 
 	public LinePrinter out() {
 		return this.out;
+	}
+
+	/** Writes bytes to standard output as they are, and returns the exit status. */
+	public int printValue(byte[] value) {
+		try {
+			this.environment.out().write(value);
+			return ExitStatus.SUCCESS;
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The value cannot be written (" + TextFormat.reason(ex) + "): choose another output", ex);
+		}
 	}
 
 	public LinePrinter err() {

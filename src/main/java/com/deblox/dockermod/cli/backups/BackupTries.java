@@ -90,7 +90,7 @@ final class BackupTries {
 			.filter((node) -> node.path("diskFree").asLong(Long.MAX_VALUE) - 2 * backup.size() > Repository
 				.reserveOf(node.path("diskTotal").asLong(0)))
 			.map((node) -> CliJson.text(node, "dockerInstance"))
-			.max(Comparator.comparing(backup.value("host")::equals));
+			.max(Comparator.comparing(backup.contents().host()::equals));
 		if (host.isEmpty()) {
 			return verify(backup, "no host has room for a copy.");
 		}

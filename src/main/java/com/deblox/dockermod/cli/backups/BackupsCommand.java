@@ -1,6 +1,5 @@
 package com.deblox.dockermod.cli.backups;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -175,14 +174,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
 					"The repository has no secret " + secret + " for the backup of " + project + " from "
 							+ backup.shownTime() + ": check the name, or choose another backup with --at"));
-		try {
-			this.parent.environment().out().write(value);
-			return ExitStatus.SUCCESS;
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The value cannot be written (" + TextFormat.reason(ex) + "): choose another output", ex);
-		}
+		return this.parent.printValue(value);
 	}
 
 	private int say(String line) {
@@ -211,8 +203,7 @@ public final class BackupsCommand implements Callable<Integer> {
 		JobSettings addTo(JobSettings settings) {
 			JobSettings added = settings.with(JobSettings.TRY, this.tries || settings.has(JobSettings.TRY))
 				.with(JobSettings.LIVE, this.live || settings.has(JobSettings.LIVE));
-			return (this.weeks == null) ? added
-					: added.with(JobSettings.WEEKS, added.with(JobSettings.WEEKS, this.weeks).weeks(List.of()));
+			return ((this.weeks != null) ? added.with(JobSettings.WEEKS, this.weeks) : added).checked();
 		}
 
 	}

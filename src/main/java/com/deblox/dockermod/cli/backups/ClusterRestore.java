@@ -137,7 +137,7 @@ public final class ClusterRestore {
 			restoreIngress();
 			List<StoredBackup> pending = pending();
 			while (!pending.isEmpty()) {
-				pending.forEach(this::restore);
+				pending.forEach(this::tryToRestore);
 				// a project can need the network of one that came after it
 				pending = pending.reversed()
 					.stream()
@@ -225,6 +225,15 @@ public final class ClusterRestore {
 		return pending;
 	}
 
+	private void tryToRestore(StoredBackup backup) {
+		try {
+			restore(backup);
+		}
+		catch (CommandException ex) {
+			note(backup, Result.FAILED, ex.getMessage() + adviceFor(backup));
+		}
+	}
+
 	private void restore(StoredBackup backup) {
 		BackupContents contents = backup.contents();
 		RestoreSurroundings surroundings = surroundingsOf(backup);
@@ -244,22 +253,17 @@ public final class ClusterRestore {
 		for (String left : surroundings.toLeave()) {
 			path = path.with("leave", left);
 		}
-		try {
-			JsonNode result = this.routes.restore(this.repository.open(backup), path);
-			String notes = Stream.concat(surroundings.describeShared(), CliJson.texts(result, "warnings").stream())
-				.collect(Collectors.joining(" "));
-			if (result.path("complete").asBoolean(false)
-					&& result.path("started").asBoolean(false) == contents.isToStart()) {
-				this.routes.reportRestore(backup.subject(), true, "", "");
-				noteSuccess(backup, notes);
-			}
-			else {
-				note(backup, Result.INCOMPLETE,
-						notes + "\nOnce you have fixed it by hand, add " + RecoveryPlan.skipOption(backup.subject()));
-			}
+		JsonNode result = this.routes.restore(this.repository.open(backup), path);
+		String notes = Stream.concat(surroundings.describeShared(), CliJson.texts(result, "warnings").stream())
+			.collect(Collectors.joining(" "));
+		if (result.path("complete").asBoolean(false)
+				&& result.path("started").asBoolean(false) == contents.isToStart()) {
+			this.routes.reportRestore(backup.subject(), true, "", "");
+			noteSuccess(backup, notes);
 		}
-		catch (CommandException ex) {
-			note(backup, Result.FAILED, ex.getMessage() + adviceFor(backup));
+		else {
+			note(backup, Result.INCOMPLETE,
+					notes + "\nOnce you have fixed it by hand, add " + RecoveryPlan.skipOption(backup.subject()));
 		}
 	}
 

@@ -137,10 +137,17 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 				.map(Integer::parseInt)
 				.reduce(DEFAULT_WEEKS, Math::max);
 		}
-		if (!weeks.matches("\\d{1,4}")) {
-			throw new CommandException(ExitStatus.USAGE, "--keep-weeks is " + weeks + ": use a number from 0 to 9999");
-		}
 		return Integer.parseInt(weeks);
+	}
+
+	/** Refuses what would end a job in the middle. */
+	JobSettings checked() {
+		String weeks = this.variables.get(WEEKS);
+		if (weeks != null && !weeks.matches("\\d{1,4}")) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--keep-weeks, or " + WEEKS + " in " + file() + ", is " + weeks + ": use a number from 0 to 9999");
+		}
+		return this;
 	}
 
 	/** Returns the tags by which other hosts learn the options. */

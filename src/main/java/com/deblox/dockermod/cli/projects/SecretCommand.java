@@ -183,19 +183,9 @@ public final class SecretCommand implements Runnable {
 			description = "Writes the value of a secret to standard output. Only administrators may do that, and the audit records it.")
 	int export(@Parameters(paramLabel = "NAME", description = "The secret") String name, @Mixin Scope scope) {
 		scope.resolve(this.parent);
-		try {
-			this.parent.environment()
-				.out()
-				.write(Base64.getDecoder()
-					.decode(ask("POST", scope.addTo(DockerPath.of("cluster", "secrets", name, "export")), null)
-						.path("data")
-						.asString("")));
-			return ExitStatus.SUCCESS;
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The value cannot be written (" + TextFormat.reason(ex) + "): choose another output", ex);
-		}
+		return this.parent.printValue(Base64.getDecoder()
+			.decode(ask("POST", scope.addTo(DockerPath.of("cluster", "secrets", name, "export")), null).path("data")
+				.asString("")));
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.compose.ServiceVariables;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -45,16 +46,16 @@ record ConfigDrift(ComposeModel model, ContainerDetails container) {
 			.map((entry) -> entry.split("=", 2))
 			.filter((entry) -> entry.length > 1)
 			.forEach((entry) -> had.put(entry[0], entry[1]));
-		return service.path("environment")
-			.propertyStream()
+		return ServiceVariables.of(service)
+			.entrySet()
+			.stream()
 			.filter((wanted) -> !wanted.getKey().contains(":")
 					&& differs(wanted.getValue(), had.getOrDefault(wanted.getKey(), "")))
 			.map((wanted) -> "the variable " + wanted.getKey());
 	}
 
-	private static boolean differs(JsonNode wanted, String value) {
-		String text = wanted.isNull() ? "" : ComposeModel.text(wanted);
-		return !text.equals(value) && SecretPlaceholder.namesIn(text).findAny().isEmpty();
+	private static boolean differs(String wanted, String value) {
+		return !wanted.equals(value) && SecretPlaceholder.namesIn(wanted).findAny().isEmpty();
 	}
 
 	/** Only the mounts that can have data count, and not those of configs and secrets. */

@@ -86,8 +86,7 @@ record HostRestore(BackupFilter.Services services) {
 		SavedProject project = order.saved().project();
 		MoveOrder.checkMatched(choice.leave()
 			.stream()
-			.filter((left) -> !BackupTrailer.matches(order.manifest(),
-					choice.starts() ? left : left.replaceFirst("^[^/]+/", "")))
+			.filter((left) -> !BackupTrailer.matches(order.manifest(), choice.starts() ? left : withoutNode(left)))
 			.toList(), "the archive");
 		ProjectChange change = ProjectChange.of(ProjectChange.Kind.RESTORE, order.context(),
 				order.saved().scopes(order.manifest(), volumes(order.manifest(), choice)));
@@ -113,6 +112,16 @@ record HostRestore(BackupFilter.Services services) {
 							+ "place of --start, and run 'docker compose up -d'");
 			}
 		}
+	}
+
+	/** Turns NODE/NAME into NAME, if the cluster knows this node. */
+	private String withoutNode(String left) {
+		boolean namesNode = this.services.hosts()
+			.nodes()
+			.allKnown()
+			.stream()
+			.anyMatch((node) -> left.startsWith(node.name() + "/"));
+		return namesNode ? left.substring(left.indexOf('/') + 1) : left;
 	}
 
 	private void restoreData(RestoreOrder order, ProjectChange change) {

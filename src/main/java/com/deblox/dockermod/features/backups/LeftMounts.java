@@ -33,6 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 
+	/**
+	 * Archives store this text, and {@link ProjectCopy} reads it, so it must not change.
+	 */
 	static final String REASON = "the label " + Labels.BACKUP_LEAVE + " names it";
 
 	/**
@@ -95,7 +98,7 @@ record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 				.map((file) -> UnixPaths.resolve(layout.folder(), file)));
 	}
 
-	/** A volume can stand for a folder of the host. */
+	/** A volume can stand for a folder of the host. A tmpfs has no source. */
 	private static Stream<String> withFolder(String source, MoveSelection all) {
 		return Stream
 			.concat(Stream.of(source),
@@ -103,7 +106,8 @@ record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 						.stream()
 						.filter((volume) -> volume.name().equals(source) && HostVolumes.isFolder(volume))
 						.map((volume) -> VolumeStorage.of(volume.json()).folder()))
-			.map(UnixPaths::clean);
+			.map(UnixPaths::clean)
+			.filter((path) -> !path.isEmpty());
 	}
 
 }

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.Arrays;
@@ -98,6 +99,16 @@ class BackupsCommandTests {
 		run(0, "backups run --keep-weeks 52");
 		run(0, "backups run");
 		assertThat(run(0, "backups -p shop -q")).hasLineCount(11);
+	}
+
+	@Test
+	void wrongNumberOfWeeksIsRefusedBeforeTheJobBegins() throws IOException {
+		setUp();
+		Files.writeString(this.folder.resolve("nightly.env"), "export BACKUP_KEEP_WEEKS='eight'\n",
+				StandardOpenOption.APPEND);
+		this.node.requests.clear();
+		assertThat(run(2, "backups run")).contains("BACKUP_KEEP_WEEKS", "is eight");
+		assertThat(this.node.requests).isEmpty();
 	}
 
 	@Test

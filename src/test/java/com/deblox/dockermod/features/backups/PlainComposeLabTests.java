@@ -65,4 +65,16 @@ class PlainComposeLabTests extends AbstractRestoreLabTests {
 		assertThat(sh("wiki-web-1", "cat /src/rows")).isEqualTo("rows");
 	}
 
+	@Test
+	void tmpfsSharesNothingWithTheDatabaseOfAnotherProject() throws IOException {
+		deploy(0, "node1", write("shop", 1, "services: {db: {image: busybox, IDLE, volumes: ['./db:/d'], DUMPED}}"));
+		deploy(0, "node1", write("wiki", 1,
+				"{services: {web: {image: busybox, IDLE, volumes: ['data:/d', {type: tmpfs, target: /t}]}}, volumes: {data: {}}}"));
+		assertThat(dockermod(0, "backup", "wiki", "--stop", "--dry-run", "-o", this.folder.toString()).out())
+			.contains("wiki_data")
+			.doesNotContain("shop");
+		assertThat(dockermod(1, "restore", backUp("wiki"), "--leave", "node9/wiki_data").err())
+			.contains("matches nothing");
+	}
+
 }

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys.checks;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +9,7 @@ import java.util.TreeSet;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.compose.ServiceVariables;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -40,7 +39,7 @@ final class MissingVariables {
 	 */
 	MissingVariables(String service, JsonNode settings, ContainerDetails container, ImageDetails image) {
 		this.service = service;
-		this.wanted = variablesOf(settings);
+		this.wanted = ServiceVariables.of(settings);
 		List<String> ofImage = new CreateRequest(image.config()).env();
 		for (String entry : new CreateRequest(container.config()).env()) {
 			String[] parts = entry.split("=", 2);
@@ -50,13 +49,6 @@ final class MissingVariables {
 				(value.isEmpty() ? this.missing : this.different).add(parts[0]);
 			}
 		}
-	}
-
-	static Map<String, String> variablesOf(JsonNode settings) {
-		Map<String, String> variables = new HashMap<>();
-		settings.path("environment")
-			.forEachEntry((name, value) -> variables.put(name, value.isNull() ? "" : ComposeModel.text(value)));
-		return variables;
 	}
 
 	/** Returns the variables that the service still names, and that lose their value. */
@@ -81,7 +73,7 @@ final class MissingVariables {
 	 */
 	void report(@Nullable JsonNode saved, Set<String> unset, Findings findings) {
 		if (saved != null) {
-			Map<String, String> before = variablesOf(saved);
+			Map<String, String> before = ServiceVariables.of(saved);
 			List.of(this.missing, this.different)
 				.forEach((names) -> names.removeIf((name) -> !Objects.equals(before.get(name), this.wanted.get(name))));
 		}
