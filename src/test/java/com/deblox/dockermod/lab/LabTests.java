@@ -124,9 +124,12 @@ public abstract class LabTests {
 
 	public static void awaitWhole() {
 		for (LabNode node : lab.nodes()) {
-			await(60).ignoreExceptions()
-				.until(() -> Lab.NODES.stream().allMatch((name) -> node.stateOf(name).equals("up"))
-						&& node.list().json().path("complete").asBoolean());
+			await(60).ignoreExceptions().alias(node.name() + " sees the whole cluster").untilAsserted(() -> {
+				assertThat(Lab.NODES).map(node::stateOf).containsOnly("up");
+				JsonNode list = node.list().json();
+				assertThat(list.path("complete").asBoolean()).as("%s %s", list.path("error"), list.path("nodes"))
+					.isTrue();
+			});
 		}
 	}
 
