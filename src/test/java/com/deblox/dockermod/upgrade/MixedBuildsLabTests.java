@@ -58,6 +58,7 @@ class MixedBuildsLabTests extends LabTests {
 		PatientCaller callers = new PatientCaller(lab.nodes());
 		try (callers) {
 			callers.begin(known);
+			lab.engines().forEach(callers::removeAt);
 			for (int i = 0; i < Lab.NODES.size(); i++) {
 				String one = Lab.NODES.get((i + 1) % 3);
 				String two = Lab.NODES.get((i + 2) % 3);
@@ -76,6 +77,7 @@ class MixedBuildsLabTests extends LabTests {
 		assertThat(callers.failures).isEmpty();
 		Set<String> all = new HashSet<>(before);
 		all.addAll(callers.made);
+		all.removeAll(callers.removed);
 		assertThat(idsOfEngines()).isEqualTo(all);
 	}
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import com.deblox.dockermod.lab.Http.Answer;
+import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabNode;
 import tools.jackson.databind.JsonNode;
 
@@ -27,10 +28,7 @@ final class PatientCaller implements AutoCloseable {
 	/** A test that has failed need not wait for a node that will never answer. */
 	private static final int LAST_TRIES = 30;
 
-	/**
-	 * The test must remove the containers again, and a daemon lists thousands of them
-	 * slowly, so a few in a second are enough.
-	 */
+	/** The test must remove the containers again, so a few in a second are enough. */
 	private static final int CREATE_PAUSE = 5000;
 
 	private static final int READ_PAUSE = 200;
@@ -48,6 +46,9 @@ final class PatientCaller implements AutoCloseable {
 
 	/** The ids of created containers, each once. */
 	final Set<String> made = ConcurrentHashMap.newKeySet();
+
+	/** Those of them that a daemon had, and has removed again. */
+	final Set<String> removed = ConcurrentHashMap.newKeySet();
 
 	final AtomicInteger calls = new AtomicInteger();
 
@@ -80,12 +81,30 @@ final class PatientCaller implements AutoCloseable {
 		}
 	}
 
-	private void loop(String name, int pause, Runnable work) {
+	/**
+	 * Keeps removing the containers that the clients have got. With containerd's image
+	 * store, a busy daemon lists 200 of them more slowly than a node waits.
+	 */
+	void removeAt(LabDaemon daemon) {
+		repeat("remove-" + daemon.name(), CREATE_PAUSE,
+				() -> daemon.ids().stream().filter(this.made::contains).forEach((id) -> {
+					expect(204, daemon.delete("/containers/" + id + "?force=1"));
+					this.removed.add(id);
+				}));
+	}
+
+	private void loop(String name, int pause, Runnable call) {
+		repeat(name, pause, () -> {
+			call.run();
+			this.calls.incrementAndGet();
+		});
+	}
+
+	private void repeat(String name, int pause, Runnable work) {
 		this.threads.add(Thread.ofVirtual().name(name).start(() -> {
 			while (!this.over) {
 				try {
 					work.run();
-					this.calls.incrementAndGet();
 				}
 				catch (RuntimeException ex) {
 					this.failures.add(name + ": " + ex);
