@@ -12,6 +12,8 @@ export default defineConfig({
     // the policy of the page allows no data: URLs for scripts
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    // each tiny script costs a request, and compresses badly
+    rollupOptions: { output: { experimentalMinChunkSize: 10_000 } },
   },
   worker: { format: 'es' },
   server: {
