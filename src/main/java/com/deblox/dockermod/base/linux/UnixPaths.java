@@ -53,10 +53,13 @@ public final class UnixPaths {
 
 	/**
 	 * Whether a path is one of some folders, or lies below one. All paths must be
-	 * {@linkplain #clean clean}.
+	 * {@linkplain #clean clean}. An empty text, such as the source of a tmpfs, names no
+	 * folder.
 	 */
 	public static boolean isIn(String path, Collection<String> folders) {
-		return folders.stream().anyMatch((folder) -> path.equals(folder) || path.startsWith(folder + "/"));
+		return folders.stream()
+			.filter((folder) -> !folder.isEmpty())
+			.anyMatch((folder) -> path.equals(folder) || path.startsWith(folder + "/"));
 	}
 
 	/**

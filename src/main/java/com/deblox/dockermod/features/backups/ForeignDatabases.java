@@ -36,12 +36,8 @@ record ForeignDatabases(MoveSelection selection, DataHost self) {
 		return reasons;
 	}
 
-	/** A tmpfs has an empty source, below which every path would lie. */
 	private Stream<MountPoint> mounts() {
-		return this.selection.containers()
-			.stream()
-			.flatMap(ContainerDetails::mounts)
-			.filter((mount) -> !sourceOf(mount).isEmpty());
+		return this.selection.containers().stream().flatMap(ContainerDetails::mounts);
 	}
 
 	private static String sourceOf(MountPoint mount) {
