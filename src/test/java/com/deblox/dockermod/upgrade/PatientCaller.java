@@ -33,6 +33,8 @@ final class PatientCaller implements AutoCloseable {
 
 	private static final int READ_PAUSE = 200;
 
+	private static final int KEPT_ONE_IN = 6;
+
 	/** Java's message for a connection that closed before the response began. */
 	private static final String NO_ANSWER = "received no bytes";
 
@@ -53,6 +55,9 @@ final class PatientCaller implements AutoCloseable {
 	final AtomicInteger calls = new AtomicInteger();
 
 	final AtomicInteger asked = new AtomicInteger();
+
+	/** Those of them that must outlive all later restarts. */
+	private final Set<String> kept = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean over;
 
@@ -82,15 +87,18 @@ final class PatientCaller implements AutoCloseable {
 	}
 
 	/**
-	 * Keeps removing the containers that the clients have got. With containerd's image
-	 * store, a busy daemon lists 200 of them more slowly than a node waits.
+	 * Keeps removing most of the containers that the clients have got. With containerd's
+	 * image store, a busy daemon lists 200 of them more slowly than a node waits.
 	 */
 	void removeAt(LabDaemon daemon) {
 		repeat("remove-" + daemon.name(), CREATE_PAUSE,
-				() -> daemon.ids().stream().filter(this.made::contains).forEach((id) -> {
-					expect(204, daemon.delete("/containers/" + id + "?force=1"));
-					this.removed.add(id);
-				}));
+				() -> daemon.ids()
+					.stream()
+					.filter((id) -> this.made.contains(id) && !this.kept.contains(id))
+					.forEach((id) -> {
+						expect(204, daemon.delete("/containers/" + id + "?force=1"));
+						this.removed.add(id);
+					}));
 	}
 
 	private void loop(String name, int pause, Runnable call) {
@@ -177,6 +185,9 @@ final class PatientCaller implements AutoCloseable {
 	}
 
 	private void made(String id) {
+		if (this.made.size() % KEPT_ONE_IN == 0) {
+			this.kept.add(id);
+		}
 		if (id.isEmpty() || !this.made.add(id)) {
 			this.failures.add("made twice, or without an id: " + id);
 		}
