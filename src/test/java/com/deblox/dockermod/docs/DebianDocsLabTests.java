@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Follows word for word, on two Debian hosts that have only Docker, the documentation
- * pages that begin on such a host.
+ * Follows word for word, on two Debian hosts that have only Docker and compose, the
+ * documentation pages that begin on such a host.
  */
 @Tag("release-service")
 class DebianDocsLabTests {
@@ -60,8 +60,9 @@ class DebianDocsLabTests {
 	void everyCommandOfPageSucceeds(Page page) throws Exception {
 		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		List<DebianHost> hosts = hostsWithTheirNames();
+		hosts.forEach(DebianHost::installCompose);
 		if (page.hasCommand(PLACE, "dockermod deploy")) {
-			hosts.forEach(this::addComposeAndImages);
+			hosts.forEach((host) -> load(host, this.lab.standIns()));
 		}
 		if (page.hasCommand(PLACE, "dockermod ingress add")) {
 			this.lab.run("ingress");
@@ -77,13 +78,7 @@ class DebianDocsLabTests {
 		}
 	}
 
-	/** Debian 12 has no compose plugin, and the hosts reach no registry. */
-	private void addComposeAndImages(DebianHost host) {
-		Lab.execute(List.of("install", "-D", this.lab.dockerConfig() + "/cli-plugins/docker-compose",
-				host.root().resolve("usr/libexec/docker/cli-plugins/docker-compose").toString()));
-		load(host, this.lab.standIns());
-	}
-
+	/** The hosts reach no registry. */
 	private static void load(DebianHost host, String archive) {
 		Lab.execute(List.of("install", "-D", archive, host.root().resolve("var/tmp/images.tar").toString()));
 		host.shell("docker load --quiet --input /var/tmp/images.tar");

@@ -69,6 +69,12 @@ public record DebianHost(String name, String address, Path root) {
 		shell("dpkg --install /root/dockermod.deb && rm /root/dockermod.deb");
 	}
 
+	/** Adds the compose plugin, which Debian 12 lacks. */
+	public void installCompose() {
+		Lab.execute(List.of("install", "-D", Docker.CONFIG + "/cli-plugins/docker-compose",
+				this.root + "/usr/libexec/docker/cli-plugins/docker-compose"));
+	}
+
 	public void write(String file, String text) {
 		try {
 			Path path = this.root.resolve(file);

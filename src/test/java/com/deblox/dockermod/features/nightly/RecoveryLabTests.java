@@ -96,8 +96,7 @@ class RecoveryLabTests {
 
 	/** Debian 12 has no compose plugin, and the hosts reach no registry. */
 	private void install(DebianHost host) {
-		Lab.execute(List.of("install", "-D", this.lab.dockerConfig() + "/cli-plugins/docker-compose",
-				host.root() + "/usr/libexec/docker/cli-plugins/docker-compose"));
+		host.installCompose();
 		Lab.execute(List.of("cp", this.lab.folder() + "/traefik.tar", host.root() + "/root"));
 		// the hosts share this machine's kernel, which can lack WireGuard
 		host.shell("docker load --quiet <traefik.tar && systemctl set-environment DOCKERMOD_OVERLAY_ENCRYPTED=false");
