@@ -67,7 +67,10 @@ final class DaemonImages {
 
 	private final BooleanSupplier isMixed;
 
-	/** The contents by the daemon's image ids. The content of an id never changes. */
+	/**
+	 * The contents by the daemon's image ids. Only that of a partial image changes, when
+	 * a load adds the missing layers. Until then, it is the id itself.
+	 */
 	private final Map<String, Content> contents = new HashMap<>();
 
 	/** The ids of the newest images that {@link #list()} has left out. */
@@ -116,6 +119,7 @@ final class DaemonImages {
 		}
 		this.unlisted = unlisted;
 		this.contents.keySet().retainAll(ids);
+		this.contents.entrySet().removeIf((known) -> known.getValue().identity().equals(known.getKey()));
 		return tagged;
 	}
 

@@ -37,6 +37,11 @@ record ImageTag(String tag, NodeName node, String content, String id, boolean is
 				this.isAssumed);
 	}
 
+	ImageTag withContent(String content) {
+		return new ImageTag(this.tag, this.node, content, this.id, this.isLocal, this.changed, this.isPushed,
+				this.isAssumed);
+	}
+
 	/** Whether the image certainly comes from a host of the cluster. */
 	boolean isBuiltInCluster() {
 		return this.isLocal && !this.isAssumed;

@@ -176,7 +176,7 @@ final class ImageTracker {
 	private ImageTag entry(DaemonImages.Tagged image, String content, String id, boolean isCopy) {
 		String tag = image.tag();
 		DaemonImages.Given event = this.given.get(tag);
-		ImageTag before = this.isStarted ? this.mine.get(tag) : this.tags.former(tag);
+		ImageTag before = entryBefore(image, content);
 		if (event == null && before != null && before.content().equals(content)) {
 			// nodes that start together write different ids, and the one that counts must
 			// outlast its node
@@ -200,6 +200,12 @@ final class ImageTracker {
 		}
 		return new ImageTag(tag, this.self, content, id, origin != ImageOrigin.REGISTRY, now(tag),
 				this.pushed.contains(tag), origin == ImageOrigin.UNKNOWN);
+	}
+
+	/** A partial image that has become whole is the same image, and no newer one. */
+	private @Nullable ImageTag entryBefore(DaemonImages.Tagged image, String content) {
+		ImageTag before = this.isStarted ? this.mine.get(image.tag()) : this.tags.former(image.tag());
+		return (before != null && before.content().equals(image.id())) ? before.withContent(content) : before;
 	}
 
 	/** Later than the last change of the tag, even if the nodes' clocks differ. */

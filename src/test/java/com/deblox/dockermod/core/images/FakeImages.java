@@ -31,6 +31,9 @@ final class FakeImages implements Engine {
 	/** The sources of images that are equal to others but for their ids. */
 	final Map<String, String> sources = new TreeMap<>();
 
+	/** The images that it cannot read, because it lacks layers. */
+	final List<String> partial = new ArrayList<>();
+
 	/** The repository from which an image was pulled, as far as the daemon tells. */
 	String pulledFrom = "";
 
@@ -102,6 +105,9 @@ final class FakeImages implements Engine {
 		}
 		String image = segments.getLast().equals("json") ? segments.get(1) : "";
 		String id = this.tags.getOrDefault(image, image);
+		if (this.partial.contains(id)) {
+			return answer(200, "{\"Id\":\"" + id + "\",\"Descriptor\":{}}");
+		}
 		return answer(200, inspected(this.sources.getOrDefault(id, id)).replaceFirst("\"Id\":\"[^\"]*\"",
 				"\"Id\":\"" + id + "\",\"Identity\":{\"Pull\":[{\"Repository\":\"" + this.pulledFrom + "\"}]}"));
 	}

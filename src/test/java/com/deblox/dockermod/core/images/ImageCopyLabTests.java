@@ -59,6 +59,31 @@ class ImageCopyLabTests extends LabTests {
 		}
 	}
 
+	/** A pull stores compressed layers, so a copy without them is partial at first. */
+	@Test
+	void runWhenTheContainerdStoreHasPulledTheBaseGetsAWholeCopy() throws IOException {
+		String image = lab.registry() + "/layered:pulled";
+		Files.writeString(this.folder.resolve("base"), this.folder.toString());
+		Files.writeString(this.folder.resolve("Dockerfile"),
+				"FROM scratch\nCOPY base /\nCOPY --from=busybox / /\nCOPY version /");
+		try {
+			Files.writeString(this.folder.resolve("version"), "version 1");
+			MoveLab.onDaemon("node1", "build -q -t " + image, this.folder.toString());
+			MoveLab.onDaemon("node1", "push " + image);
+			MoveLab.onDaemon("node3", "pull " + image);
+			Files.writeString(this.folder.resolve("version"), "version 2");
+			MoveLab.onDaemon("node1", "build -q -t " + image, this.folder.toString());
+			await(60).untilAsserted(() -> assertThat(MoveLab.onDaemon("node3", "run --rm " + image + " cat /version"))
+				.contains("version 2"));
+			assertThat(OverlayLab.docker("run --rm --pull never -e constraint:node==node3 " + image + " cat /version"))
+				.contains("version 2");
+		}
+		finally {
+			lab.docker("node1", "rmi", "-f", image);
+			lab.docker("node1", "image", "prune", "-f");
+		}
+	}
+
 	@Test
 	void deployOverASlowLinkShowsTheProgressOfTheCopy() throws IOException, InterruptedException {
 		byte[] base = new byte[10 * BASE];

@@ -1,35 +1,16 @@
 package com.deblox.dockermod.core.images;
 
-import java.nio.file.Path;
-import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 
-import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.base.storage.DurableFile;
-import com.deblox.dockermod.cluster.membership.TestNode;
-import com.deblox.dockermod.cluster.replication.ShardFixtures;
-import com.deblox.dockermod.cluster.replication.ShardedMap;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -38,65 +19,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link ImageTracker}, {@link ImageIndex} and {@link ImageTagFilter}.
  */
-class ImageTrackerTests {
-
-	private static final NodeName SELF = new NodeName("node1");
-
-	private static final NodeName OTHER = new NodeName("node2");
-
-	private static TestNode node;
-
-	@TempDir
-	Path folder;
-
-	private final FakeImages images = new FakeImages(SELF);
-
-	private final AtomicLong time = new AtomicLong(1000);
-
-	private final Set<NodeName> lost = new HashSet<>();
-
-	private final Map<NodeName, String> platforms = new HashMap<>();
-
-	private ShardedMap<ImageTag> map;
-
-	private ImageIndex index;
-
-	private ImageTracker tracker;
-
-	private ImageTagFilter filter;
-
-	private Engine engine;
-
-	@BeforeAll
-	static void startMember() {
-		node = TestNode.start("node1", null, ImageFixtures.onTheWire());
-	}
-
-	@AfterAll
-	static void stopMember() {
-		node.close();
-	}
-
-	@BeforeEach
-	void create() {
-		this.map = ShardFixtures.alone("node1", ImageTag::node);
-		this.index = new ImageIndex(this.map, this.lost::contains, (node) -> this.platforms.getOrDefault(node, ""));
-		ImageIdFilter ids = new ImageIdFilter(this.map, () -> false);
-		this.tracker = tracker(ids);
-		this.filter = new ImageTagFilter(SELF, this.index, this.tracker);
-		this.engine = this.filter.before(ids.before(this.images));
-		this.images.tag("web:1", "one");
-		this.tracker.reconcile();
-		// the event of this first write must not arrive after the writes of a test
-		ImageTag own = Objects.requireNonNull(this.map.get("web:1 node1"));
-		List.of(own.pushed(), own).forEach(this::put);
-	}
-
-	private ImageTracker tracker(ImageIdFilter ids) {
-		OwnTags tags = new OwnTags(SELF, this.map, new DurableFile(this.folder.resolve("tags")));
-		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
-				tags, this.index, ids, this.time::get);
-	}
+class ImageTrackerTests extends AbstractImageTrackerTests {
 
 	@Test
 	void reconcileAfterAllNodesHaveStoppedKnowsTheTimesOfTheTags() {
@@ -108,6 +31,18 @@ class ImageTrackerTests {
 		ImageTracker restarted = tracker(new ImageIdFilter(this.map, () -> false));
 		restarted.reconcile();
 		assertThat(this.map.get(before.key())).isEqualTo(before);
+	}
+
+	@Test
+	void reconcileWhenAPartialImageBecomesWholeKeepsTheTimeOfItsTag() {
+		this.images.partial.add("sha256:two");
+		this.images.tag("web:1", "sha256:two");
+		this.tracker.reconcile();
+		ImageTag partial = Objects.requireNonNull(this.map.get("web:1 node1"));
+		this.images.partial.clear();
+		this.tracker.reconcile();
+		assertThat(this.map.get(partial.key())).isNotEqualTo(partial)
+			.isEqualTo(partial.withContent(FakeImages.content("sha256:two")));
 	}
 
 	@Test
@@ -141,49 +76,6 @@ class ImageTrackerTests {
 		assertThat(this.engine.execute(create).status()).isEqualTo(404);
 		assertThat(this.engine.execute(create.withBody(Requests.bytes("{\"Image\":\"other\"}"))).status())
 			.isEqualTo(200);
-	}
-
-	@Test
-	void copyGetsTheTimeOfItsOriginal() {
-		putOther("web:1", "two", 2000);
-		this.time.set(5000);
-		assertThat(copy("web:1", "two")).isEqualTo(201);
-		assertThat(this.index.newest("web:1")).extracting(ImageTag::changed).isEqualTo(2000L);
-		assertThat(this.index.holders("web:1")).containsExactly(SELF, OTHER);
-	}
-
-	@Test
-	void copyWhenAClientGaveTheTagMeanwhileLeavesTheTag() {
-		putOther("web:1", "two", 2000);
-		this.time.set(5000);
-		this.images.tag("web:1", "three");
-		assertThat(copy("web:1", "two")).isEqualTo(201);
-		assertThat(this.images.tags).containsEntry("web:1", "three");
-		assertThat(this.index.holders("web:1")).containsExactly(SELF);
-	}
-
-	@Test
-	void copyWhenAClientGivesTheTagAtTheSameMomentLeavesTheTag() {
-		putOther("web:1", "two", 2000);
-		this.images.onRequest = (path) -> {
-			if (path.startsWith("/images/two/tag")) {
-				this.images.tag("web:1", "three");
-			}
-		};
-		assertThat(copy("web:1", "two")).isEqualTo(201);
-		assertThat(this.images.tags).containsEntry("web:1", "three");
-		assertThat(this.index.holders("web:1")).containsExactly(SELF);
-	}
-
-	@Test
-	void copyWhenImageWasRemovedMeanwhileIsRemovedToo() {
-		List<String> requests = new ArrayList<>();
-		this.images.onRequest = requests::add;
-		EngineRequest tag = Requests.request("POST", DockerPath.parse("/images/two/tag?repo=gone&tag=1"));
-		this.engine.execute(EngineRequest.of("POST", tag.path(), RequestContext.ofNode(), tag.deadline())
-			.withHeader(ImageTagFilter.COPY, "1"));
-		assertThat(this.images.tags).doesNotContainKey("gone:1");
-		assertThat(requests).as("the removal").endsWith("/images/two");
 	}
 
 	@Test
@@ -263,27 +155,6 @@ class ImageTrackerTests {
 	}
 
 	@Test
-	void copyWhenOthersAreUnderWayMustWait() {
-		EngineRequest save = Requests.get("images", "one", "get").withHeader(ImageTagFilter.COPY, "1");
-		EngineRequest ofNode = EngineRequest.of("GET", save.path(), RequestContext.ofNode(), save.deadline())
-			.withHeader(ImageTagFilter.COPY.toLowerCase(Locale.ROOT), "1");
-		this.images.streams = true;
-		List<EngineResponse> copies = new ArrayList<>();
-		for (int i = 0; i < 4; i++) {
-			copies.add(this.engine.execute(ofNode));
-		}
-		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> this.engine.execute(ofNode))
-			.withMessage("node1 already sends images to other hosts");
-		try (EngineResponse forClient = this.engine.execute(save)) {
-			assertThat(forClient.status()).as("a client waits for this one").isEqualTo(200);
-		}
-		copies.getFirst().close();
-		copies.removeFirst();
-		this.engine.execute(ofNode).close();
-		copies.forEach(EngineResponse::close);
-	}
-
-	@Test
 	void pullCountsUntilItEnds() {
 		this.images.streams = true;
 		EngineResponse pull = this.engine.execute(Requests.post("images", "create"));
@@ -340,61 +211,10 @@ class ImageTrackerTests {
 	}
 
 	@Test
-	void copyWhenAClientRemovesTheImageFromAllHostsIsRemovedToo() {
-		putOther("gone:1", "two", 2000);
-		status("DELETE", "/images/gone:1");
-		EngineRequest tag = Requests.request("POST", DockerPath.parse("/images/two/tag?repo=gone&tag=1"));
-		EngineRequest ofNode = EngineRequest.of("POST", tag.path(), RequestContext.ofNode(), tag.deadline())
-			.withHeader(ImageTagFilter.COPY, "1");
-		this.engine.execute(ofNode);
-		assertThat(this.images.tags).as("the other node has not reported the removal yet").doesNotContainKey("gone:1");
-		putOther("gone:1", "two", 3000);
-		this.engine.execute(ofNode);
-		assertThat(this.images.tags).as("made again").containsKey("gone:1");
-	}
-
-	@Test
-	void copyWhenItsSourceRemovesTheImageAtTheSameMomentIsRemovedToo() {
-		putOther("gone:1", "two", 2000);
-		this.images.onRequest = (path) -> {
-			if (path.startsWith("/images/two/tag")) {
-				this.map.remove(ImageTag.prefix("gone:1") + OTHER);
-			}
-		};
-		EngineRequest tag = Requests.request("POST", DockerPath.parse("/images/two/tag?repo=gone&tag=1"));
-		this.engine.execute(EngineRequest.of("POST", tag.path(), RequestContext.ofNode(), tag.deadline())
-			.withHeader(ImageTagFilter.COPY, "1"));
-		assertThat(this.images.tags).doesNotContainKey("gone:1");
-	}
-
-	@Test
 	void reconcileWhenATagIsRemovedRemovesIt() {
 		this.images.tags.clear();
 		this.tracker.reconcile();
 		assertThat(this.map.values()).isEmpty();
-	}
-
-	private void putOther(String tag, String image, long changed) {
-		put(new ImageTag(tag, OTHER, FakeImages.content(image), image, true, changed, false));
-	}
-
-	private void put(ImageTag entry) {
-		this.map.put(entry.key(), entry);
-	}
-
-	private int copy(String tag, String image) {
-		int colon = tag.indexOf(':');
-		return this.engine
-			.execute(
-					Requests
-						.request("POST", DockerPath.parse("/images/" + image + "/tag?repo=" + tag.substring(0, colon)
-								+ "&tag=" + tag.substring(colon + 1)))
-						.withHeader(ImageTagFilter.COPY, "1"))
-			.status();
-	}
-
-	private int status(String method, String path) {
-		return this.engine.execute(Requests.request(method, DockerPath.parse(path))).status();
 	}
 
 }
