@@ -28,9 +28,11 @@ launch_node() {
   elif [[ -n ${DOCKERMOD_LAB_BUILD-} ]]; then
     faster=(-XX:TieredStopAtLevel=1)
   fi
-  # A node that lives for a minute spends half of its processor time in Java's optimizing compiler. Only the ciphers need it.
+  # A node that lives for a minute spends half of its processor time in Java's optimizing compiler. Only the ciphers need it, and they
+  # need no profile of calls and branches.
   [[ -z ${DOCKERMOD_LAB_SHORT_LIVED-} ]] ||
-    faster+=(-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json")
+    faster+=(-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json"
+      -XX:-C1Profile{Calls,VirtualCalls,InlinedCalls,Branches,Checkcasts})
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
   mapfile -t apart < <(with_own_files "$host" node)
