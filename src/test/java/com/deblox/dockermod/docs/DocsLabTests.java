@@ -2,7 +2,9 @@ package com.deblox.dockermod.docs;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,7 +16,6 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,8 +35,10 @@ class DocsLabTests extends LabTests {
 	/** A host's name that is not a part of an address or of a certificate. */
 	private static final Pattern NODE_NAME = Pattern.compile("(?<![@:])host-([abc])(?![\\w:])");
 
-	private static final List<String> STAND_INS = List.of("nginx:1.28-alpine", "nginx:1.29-alpine", "nginx:latest",
-			"postgres:17-alpine", "mariadb:11", "miniflux/miniflux:2.2.6", "miniflux/miniflux:2.2.7");
+	/** The tags of each stand-in. */
+	private static final Map<String, List<String>> STAND_INS = Map.of("nginx",
+			List.of("nginx:1.28-alpine", "nginx:1.29-alpine", "nginx:latest"), "postgres",
+			List.of("postgres:17-alpine"), "mariadb", List.of("mariadb:11"));
 
 	/**
 	 * The commands that {@code script/test} runs before and after these tests, and that
@@ -44,17 +47,25 @@ class DocsLabTests extends LabTests {
 	private static final Set<String> DONE_BESIDES = Set.of("./mvnw", "script/test", "script/bench",
 			"export DOCKERMOD_LAB", "script/cluster down", "script/site");
 
-	@BeforeAll
-	static void loadStandIns() {
-		String archive = lab.standIns();
-		atOnce(Lab.NODES.size(), (i) -> Lab.execute(
-				List.of("docker", "-H", lab.engineSocket(Lab.NODES.get(i)), "load", "--quiet", "--input", archive)));
+	private static final Set<String> loaded = new HashSet<>();
+
+	private static void loadStandIns(Page page) {
+		for (String name : STAND_INS.keySet()) {
+			if (page.fences().stream().flatMap((fence) -> fence.text().stream()).anyMatch((line) -> line.contains(name))
+					&& loaded.add(name)) {
+				String archive = lab.standIns(name);
+				atOnce(Lab.NODES.size(), (i) -> Lab.execute(List.of("docker", "-H", lab.engineSocket(Lab.NODES.get(i)),
+						"load", "--quiet", "--input", archive)));
+			}
+		}
 	}
 
 	/** Other classes compare the lists of images. */
 	@AfterAll
 	static void removeStandIns() {
-		for (String image : STAND_INS) {
+		for (String image : loaded.stream()
+			.flatMap((name) -> STAND_INS.getOrDefault(name, List.of()).stream())
+			.toList()) {
 			Docker removal = lab.docker("node1", "rmi", image);
 			assertThat(removal.exit()).as(removal.output()).isZero();
 		}
@@ -89,7 +100,7 @@ class DocsLabTests extends LabTests {
 
 	/** The other pages repeat the paths of their features' own tests. */
 	private static boolean isMain(Page page) {
-		return Stream.of("README.md", "api.md", "docker.md", "move.md").anyMatch(page.path()::endsWith);
+		return Stream.of("README.md", "api.md", "docker.md").anyMatch(page.path()::endsWith);
 	}
 
 	@ParameterizedTest
@@ -104,6 +115,7 @@ class DocsLabTests extends LabTests {
 	void commandsOfHostPagesSucceed(Page page) throws Exception {
 		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		assumeTrue(!page.path().endsWith("web-ui.md") || Lab.hasLandlock());
+		loadStandIns(page);
 		if (Files.readString(page.path()).contains("\ndockermod doctor")) {
 			endProblems();
 		}
