@@ -7,6 +7,7 @@ import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A node that is started like DockerMod 1, with the file from its documentation, joins
  * the cluster and reaches its daemon at port 5555.
  */
+@Tag("release-variants")
 class OriginalStartLabTests extends LabTests {
 
 	private static final Path PRINTED = Path.of("src/test/resources/original/conf.json").toAbsolutePath();

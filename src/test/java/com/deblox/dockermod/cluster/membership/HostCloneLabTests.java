@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A host that starts from a copy of another one's disk, with the files of its node, takes
  * nothing from the original.
  */
+@Tag("release-outages")
 class HostCloneLabTests extends LabTests {
 
 	@TempDir
@@ -75,7 +76,6 @@ class HostCloneLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void originalGetsItsNameBackFromACloneThatStartedFirst() {
 		String web = HostLab.runWithPolicy("web", "node2");
 		breaks("stop", "node2");

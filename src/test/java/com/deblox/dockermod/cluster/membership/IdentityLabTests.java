@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class IdentityLabTests extends LabTests {
 
 	@Test
+	@Tag("release-outages")
 	void startWhenNodeNameIsTakenServesNothing() {
 		breaks("stop", "node3");
 		await(30).until(() -> node1.stateOf("node3").equals("lost"));

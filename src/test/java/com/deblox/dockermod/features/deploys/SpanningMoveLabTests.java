@@ -49,6 +49,7 @@ class SpanningMoveLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void databaseMovesAndAHostIsDrainedWhileTheProjectAnswers() throws IOException {
 		DeployLab shop = new DeployLab(this.folder.resolve("shop"), node1);
 		shop.write("compose.yaml", FILE);

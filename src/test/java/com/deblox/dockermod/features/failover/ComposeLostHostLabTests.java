@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Real compose deploys projects that span hosts, while one of the hosts is unavailable.
  */
+@Tag("release-outages")
 class ComposeLostHostLabTests extends LabTests {
 
 	private static final String LOST = "node3";
@@ -109,7 +110,6 @@ class ComposeLostHostLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void upWhenADaemonIsDownDeploysOnTheOtherHosts() throws IOException {
 		done(up("ended", 1));
 		assertThat(listed("ended", LOST)).hasSize(1);

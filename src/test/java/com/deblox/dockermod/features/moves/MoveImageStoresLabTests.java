@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class MoveImageStoresLabTests extends LabTests {
 
 	/** The containerd store does not pull the layer of busybox, which it has unpacked. */
 	@Test
+	@Tag("release-variants")
 	void projectWhenItsHostCannotSendTheImageGetsItFromTheRegistry() throws IOException {
 		build(PULLED);
 		MoveLab.onDaemon("node1", "push", PULLED);

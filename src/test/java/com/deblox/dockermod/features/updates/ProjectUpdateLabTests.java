@@ -11,6 +11,7 @@ import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class ProjectUpdateLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void updateStartsAContainerThatFollowsAnotherOnceAndAfterAllThatItNeeds() throws IOException {
 		up("""
 				x-logged: &logged {image: busybox, command: [sh, -c, 'echo $$NAME$$V >>/data/log; sleep 1000'], volumes: [data:/data], SERVICE}
@@ -110,6 +112,7 @@ class ProjectUpdateLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void updateKeepsASubpathAndNamesANewAddressAndAStoppedContainer() throws IOException {
 		up("""
 				services:
@@ -134,6 +137,7 @@ class ProjectUpdateLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void commandsAndLinksGoTogetherWithAReschedulePolicy() throws IOException {
 		up("""
 				services:

@@ -31,14 +31,15 @@ class WebUiLabTests extends LabTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "compose", "people", "history", "safety", "failures" })
+	@ValueSource(strings = { "compose", "safety", "failures" })
 	void pageKeepsItsPromises(String file) {
 		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
 		run(file);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "streams", "create", "objects", "everyone", "updates", "moves", "crowd", "balancer" })
+	@ValueSource(strings = { "people", "history", "streams", "create", "objects", "everyone", "updates", "moves",
+			"crowd", "balancer" })
 	@Tag("release-variants")
 	void pageKeepsItsFurtherPromises(String file) {
 		run(file);

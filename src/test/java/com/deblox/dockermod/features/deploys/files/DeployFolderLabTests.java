@@ -118,6 +118,7 @@ class DeployFolderLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void failedDeployFromElsewhereLeavesARunningServiceWithItsFile() throws IOException {
 		String mount = "volumes: ['./db/app.db:/app.db']";
 		DeployLab host = shop("host", mount);

@@ -97,6 +97,7 @@ class ChangesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void deployAndRollbackGoOnWithoutTheHomeWhichUndoesNothing() throws IOException {
 		DeployLab host = checkout("host", node3, "1");
 		host.deploy();
