@@ -136,9 +136,10 @@ class CompleteBackupLabTests extends LabTests {
 			.doesNotContain("stateless", "service named");
 	}
 
+	/** The name differs, because plain compose claims it for its host for a while. */
 	@Test
 	void savedProjectFolderCoversOnlyTheServicesOfItsHost() throws IOException {
-		Path wiki = MoveLab.project(this.folder, "wiki", """
+		Path blog = MoveLab.project(this.folder, "blog", """
 				services:
 				  web: {image: busybox, IDLE, environment: ['constraint:node==node1']}
 				  near: {image: busybox, IDLE, volumes: ['./near:/d']}
@@ -146,11 +147,11 @@ class CompleteBackupLabTests extends LabTests {
 				networks: {default: {labels: {dockermod.placement: spread}}}
 				""".replace("IDLE", IDLE));
 		for (String service : List.of("near", "far")) {
-			Files.writeString(Files.createDirectory(wiki.resolve(service)).resolve("rows"), "rows");
+			Files.writeString(Files.createDirectory(blog.resolve(service)).resolve("rows"), "rows");
 		}
-		done(lab.compose("node1", wiki, "up", "-d"));
-		docker("rm -f wiki-near-1 wiki-far-1");
-		assertThat(dockermod(4, "backup", "wiki", "--live", "--dry-run").err()).contains("/far of the service far")
+		done(lab.compose("node1", blog, "up", "-d"));
+		docker("rm -f blog-near-1 blog-far-1");
+		assertThat(dockermod(4, "backup", "blog", "--live", "--dry-run").err()).contains("/far of the service far")
 			.doesNotContain("service near");
 	}
 
