@@ -9,8 +9,6 @@ import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
-import com.deblox.dockermod.cli.containers.BackupInput;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Table;
 import tools.jackson.databind.JsonNode;

@@ -19,7 +19,6 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.nodes.ClusterSettings;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.yaml.snakeyaml.DumperOptions;

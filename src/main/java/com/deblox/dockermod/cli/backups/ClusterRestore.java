@@ -17,7 +17,6 @@ import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;

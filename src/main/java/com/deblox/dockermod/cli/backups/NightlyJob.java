@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
-import com.deblox.dockermod.cli.containers.BackupDownload;
-import com.deblox.dockermod.cli.containers.BackupSeries;
 import com.deblox.dockermod.cli.output.CliJson;
 
 /**

@@ -20,8 +20,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
-import com.deblox.dockermod.cli.containers.BackupInput;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

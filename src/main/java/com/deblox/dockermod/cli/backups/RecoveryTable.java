@@ -6,7 +6,6 @@ import java.util.Map;
 
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.output.Table;
 
 /**

@@ -9,14 +9,13 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.containers.BackupInput;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
  * Gives {@code dockermod restore} its archive: a file, or a nightly backup.
  */
-public final class RestoreSource {
+final class RestoreSource {
 
 	@Option(names = "--at", paramLabel = "TIME",
 			description = "FILE is a name that 'dockermod backups' lists. Take its last complete backup up to this time: latest, 2026-01-31T03:00:00Z, or 2d for two days ago. An id takes exactly that backup")
@@ -24,7 +23,7 @@ public final class RestoreSource {
 
 	private @Nullable StoredBackup chosen;
 
-	public <T> T read(Path file, DockerModCommand command, BackupInput.Reader<T> reader) {
+	<T> T read(Path file, DockerModCommand command, BackupInput.Reader<T> reader) {
 		String at = this.at;
 		CliEnvironment environment = command.environment();
 		if (at == null) {
@@ -71,7 +70,7 @@ public final class RestoreSource {
 	}
 
 	/** Tells the cluster that a whole project runs from a nightly backup. */
-	public void worked(DockerModCommand command) {
+	void worked(DockerModCommand command) {
 		try {
 			if (this.chosen != null) {
 				new NightlyRoutes(command).reportRestore(this.chosen.subject(), true, "", "");

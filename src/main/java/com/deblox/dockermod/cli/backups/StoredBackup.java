@@ -14,7 +14,6 @@ import java.util.Optional;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.TextFormat;
 import tools.jackson.databind.JsonNode;

@@ -8,8 +8,6 @@ import java.util.Objects;
 import java.util.UUID;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
-import com.deblox.dockermod.cli.containers.BackupDownload;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -40,7 +40,7 @@ public final class MovePreview {
 	}
 
 	/** Prints what a move or a backup does with each mount. */
-	static void printMounts(JsonNode preview, LinePrinter out) {
+	public static void printMounts(JsonNode preview, LinePrinter out) {
 		if (!preview.path("mounts").isEmpty()) {
 			out.print("The containers have these mounts:");
 			Table mounts = Table.withoutHeadings(5);

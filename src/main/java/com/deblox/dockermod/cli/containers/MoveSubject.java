@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The options that select the data for {@code move} and {@code backup}.
  */
-final class MoveSubject {
+public final class MoveSubject {
 
 	@Option(names = "--volume", description = "NAME is a volume")
 	private boolean volume;
@@ -37,7 +37,7 @@ final class MoveSubject {
 	private List<String> leave = new ArrayList<>();
 
 	/** Whether no option is set, except perhaps for the owner. */
-	boolean isEmpty(boolean exceptOwner) {
+	public boolean isEmpty(boolean exceptOwner) {
 		return !this.volume && !this.project && (exceptOwner || this.owner == null) && this.from == null
 				&& this.leave.isEmpty();
 	}
@@ -46,7 +46,7 @@ final class MoveSubject {
 		return (this.owner == null) ? name : (this.owner.isEmpty() ? "-" : this.owner) + "/" + name;
 	}
 
-	ObjectNode toOrder(String name) {
+	public ObjectNode toOrder(String name) {
 		if (this.volume && this.project) {
 			throw new CommandException(ExitStatus.USAGE, "--volume and --project exclude each other: use one of them");
 		}
@@ -68,14 +68,14 @@ final class MoveSubject {
 	 * Tells the user if the node took a project for a name that a container has, too.
 	 * @param result a response or a manifest, with the kind and the name of its subject
 	 */
-	void reportNamesake(JsonNode result, DockerModCommand command) {
+	public void reportNamesake(JsonNode result, DockerModCommand command) {
 		if (!this.project && CliJson.text(result, "kind").equals("project")) {
 			new ProjectNames(command).reportContainerBeside(CliJson.text(result, "name"));
 		}
 	}
 
 	/** The completions for NAME, with the placeholders of {@link CompletionScript}. */
-	static final class Names extends ArrayList<String> {
+	public static final class Names extends ArrayList<String> {
 
 		Names() {
 			super(List.of("PROJECT", "CONTAINER"));

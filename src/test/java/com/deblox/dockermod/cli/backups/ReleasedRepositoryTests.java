@@ -10,7 +10,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.cli.containers.ArchiveSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +15,9 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.containers.MovePreview;
+import com.deblox.dockermod.cli.containers.MoveSubject;
+import com.deblox.dockermod.cli.containers.ProjectNames;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +13,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.backups.RestoreSource;
 import com.deblox.dockermod.cli.projects.ProjectRun;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
@@ -34,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param order its body
  * @param name names the subject in messages
  */
-public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order, String name) {
+record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order, String name) {
 
 	/** A node sends nothing while it searches a large sparse file for its data. */
 	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
@@ -60,7 +61,7 @@ public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode
 	}
 
 	/** Sends the archive to a store, and reports it only when the store has it. */
-	public Archive to(Store store) {
+	Archive to(Store store) {
 		Archive archive;
 		try (store) {
 			archive = copyTo(store.open(), null, "it does not count");
@@ -101,7 +102,7 @@ public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode
 		long size = 0;
 		try (InputStream archive = this.command.node()
 			.download(this.path.with("output", identity), this.order, Map.of(BackupTrailer.CONFIRMS, "true"),
-					MoveCommand.PLANNING_TIME, IDLE_TIMEOUT)) {
+					DryRun.TIME, IDLE_TIMEOUT)) {
 			for (byte[] piece = end.readFrom(archive); piece.length > 0; piece = end.readFrom(archive)) {
 				out.write(piece);
 				size += piece.length;
@@ -161,7 +162,7 @@ public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode
 	}
 
 	/** Takes one archive, which counts only after its commit. Users see its errors. */
-	public interface Store extends Closeable {
+	interface Store extends Closeable {
 
 		OutputStream open() throws IOException;
 
@@ -174,7 +175,7 @@ public record BackupDownload(DockerModCommand command, DockerPath path, JsonNode
 	 *
 	 * @param errors the data that it lacks
 	 */
-	public record Archive(JsonNode manifest, long size, List<String> errors) {
+	record Archive(JsonNode manifest, long size, List<String> errors) {
 	}
 
 }

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.util.List;
 
@@ -13,18 +13,18 @@ import tools.jackson.databind.node.ObjectNode;
  * @param owner empty for the administrators
  * @param from its host if that is needed to find it, or an empty string
  */
-public record ArchiveSubject(String kind, String name, String owner, String from) {
+record ArchiveSubject(String kind, String name, String owner, String from) {
 
-	public static ArchiveSubject of(JsonNode json) {
+	static ArchiveSubject of(JsonNode json) {
 		return new ArchiveSubject(CliJson.text(json, "kind"), CliJson.text(json, "name"), CliJson.text(json, "owner"),
 				CliJson.text(json, "from"));
 	}
 
-	public static List<ArchiveSubject> allOf(JsonNode array) {
+	static List<ArchiveSubject> allOf(JsonNode array) {
 		return array.valueStream().map(ArchiveSubject::of).toList();
 	}
 
-	public ObjectNode toJson() {
+	ObjectNode toJson() {
 		return JsonNodeFactory.instance.objectNode()
 			.put("kind", this.kind)
 			.put("name", this.name)
@@ -32,16 +32,16 @@ public record ArchiveSubject(String kind, String name, String owner, String from
 			.put("from", this.from);
 	}
 
-	public boolean isProject() {
+	boolean isProject() {
 		return this.kind.equals("project");
 	}
 
-	public String title() {
+	String title() {
 		return withOwner() + (this.from.isEmpty() ? "" : " on " + this.from);
 	}
 
 	/** Whether a user means it, with as much of its title as is needed. */
-	public boolean isCalled(String text) {
+	boolean isCalled(String text) {
 		return List.of(this.name, withOwner(), title(), this.kind + " " + title()).contains(text);
 	}
 

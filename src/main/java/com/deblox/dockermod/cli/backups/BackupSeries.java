@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Saves each project, and the data outside projects, and goes on after a failure.
  */
-public final class BackupSeries {
+final class BackupSeries {
 
 	private static final String COMPLETE = "complete";
 
@@ -48,14 +48,14 @@ public final class BackupSeries {
 
 	private final Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 
-	public BackupSeries(DockerModCommand command, UnaryOperator<DockerPath> withMode, Destination destination) {
+	BackupSeries(DockerModCommand command, UnaryOperator<DockerPath> withMode, Destination destination) {
 		this.command = command;
 		this.withMode = withMode;
 		this.destination = destination;
 	}
 
 	/** Ends with a table. */
-	public Result run(boolean dryRun) {
+	Result run(boolean dryRun) {
 		JsonNode list = this.command.node()
 			.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
 					"cannot list what to back up: upgrade it first");
@@ -114,7 +114,7 @@ public final class BackupSeries {
 	}
 
 	/** Where the archives go. */
-	public interface Destination {
+	interface Destination {
 
 		String fileOf(ArchiveSubject subject);
 
@@ -128,7 +128,7 @@ public final class BackupSeries {
 	 * @param lacking the subjects without a complete backup
 	 * @param errors why the list of subjects can lack some
 	 */
-	public record Result(int status, List<ArchiveSubject> subjects, List<ArchiveSubject> lacking, List<String> errors) {
+	record Result(int status, List<ArchiveSubject> subjects, List<ArchiveSubject> lacking, List<String> errors) {
 	}
 
 	/** The folder of {@code dockermod backup --all}. */

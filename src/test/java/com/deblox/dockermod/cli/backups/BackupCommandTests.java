@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

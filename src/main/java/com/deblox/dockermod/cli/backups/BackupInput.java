@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.backups;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * it is read. An older node would not do that. It remembers a failure, which the HTTP
  * client would report only as a broken connection.
  */
-public final class BackupInput extends FilterInputStream {
+final class BackupInput extends FilterInputStream {
 
 	private final Path file;
 
@@ -37,7 +37,7 @@ public final class BackupInput extends FilterInputStream {
 	}
 
 	/** Opens a backup, and turns a failure to read it into that of the command. */
-	public static <T> T read(Path file, CliEnvironment environment, Reader<T> reader) {
+	static <T> T read(Path file, CliEnvironment environment, Reader<T> reader) {
 		if (isStandardInput(file) && environment.terminal()) {
 			throw new CommandException(ExitStatus.USAGE,
 					"Standard input is a terminal: name the file of the backup, or redirect the input");
@@ -54,7 +54,7 @@ public final class BackupInput extends FilterInputStream {
 	}
 
 	/** Reads a backup from a stream whose errors are written for users, and closes it. */
-	public static <T> T read(InputStream archive, Reader<T> reader) {
+	static <T> T read(InputStream archive, Reader<T> reader) {
 		try (BackupInput input = new BackupInput(Path.of(""), archive)) {
 			return input.use(reader);
 		}
@@ -96,7 +96,7 @@ public final class BackupInput extends FilterInputStream {
 	}
 
 	/** Reads a backup to its end. */
-	public static JsonNode manifestOf(CheckedBackup archive) throws IOException {
+	static JsonNode manifestOf(CheckedBackup archive) throws IOException {
 		JsonNode manifest = archive.readManifest();
 		if (manifest == null || !BackupTrailer.hasKnownFormat(manifest)) {
 			throw new CommandException(ExitStatus.FAILED, "The archive does not end with the manifest of a backup: "
@@ -125,7 +125,7 @@ public final class BackupInput extends FilterInputStream {
 	}
 
 	/** What a command does with a backup. */
-	public interface Reader<T> {
+	interface Reader<T> {
 
 		T read(CheckedBackup archive) throws IOException;
 
