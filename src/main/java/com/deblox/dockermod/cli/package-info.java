@@ -16,8 +16,8 @@
  * docker command on the administrator's host, and a second copy of the key.
  */
 @ApplicationModule(id = "cli",
-		allowedDependencies = { "doctor", "tokens", "security", "bytes", "docker", "engine", "findings", "formats",
-				"labels", "linux", "settings" })
+		allowedDependencies = { "doctor", "tokens", "security", "archive", "bytes", "docker", "engine", "findings",
+				"formats", "labels", "linux", "settings" })
 @NullMarked
 package com.deblox.dockermod.cli;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.help.CommandHelp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

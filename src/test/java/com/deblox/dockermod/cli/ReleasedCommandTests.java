@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.access.Login;
 import com.deblox.dockermod.cli.access.LoginFile;
 import com.deblox.dockermod.cli.nodes.ClusterSettings;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.docker.BackupChecksums;
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupChecksums;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;

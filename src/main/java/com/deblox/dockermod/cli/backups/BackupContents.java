@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;

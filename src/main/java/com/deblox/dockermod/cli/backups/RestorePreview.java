@@ -2,7 +2,7 @@ package com.deblox.dockermod.cli.backups;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cli.CommandException;

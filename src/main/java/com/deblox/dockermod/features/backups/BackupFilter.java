@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;

@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.SavedContainer;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -24,6 +27,8 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
@@ -51,7 +56,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, Registri
 	List<SavedContainer> describe(List<ContainerDetails> containers) {
 		Map<String, List<String>> digests = new HashMap<>();
 		return containers.stream()
-			.map((container) -> SavedContainer.of(container,
+			.map((container) -> describeOne(container,
 					digests.computeIfAbsent(container.imageId(),
 							(id) -> find(id).stream().flatMap(ImageDetails::digests).distinct().toList())))
 			.toList();
@@ -209,6 +214,15 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, Registri
 		String login = this.logins.find(digest);
 		return PullResponse.failureOf(this.sources.fanOut()
 			.askOne(node, (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull)) == null;
+	}
+
+	private static SavedContainer describeOne(ContainerDetails container, List<String> digests) {
+		return new SavedContainer(container.name(), Project.isOneOff(container) ? "" : container.label(Labels.SERVICE),
+				container.label(Labels.NUMBER), container.isRunningOrRestarting(), container.imageName(),
+				container.imageId(), digests,
+				container.mounts()
+					.filter((mount) -> mount.isVolume() && DockerFormat.isId(mount.name()))
+					.collect(Collectors.toMap(MountPoint::destination, MountPoint::name)));
 	}
 
 }

@@ -1,6 +1,6 @@
 package com.deblox.dockermod.features.backups;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.server.web.BadRequests;
 

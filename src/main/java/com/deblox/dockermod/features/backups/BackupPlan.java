@@ -9,10 +9,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.SavedContainer;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -77,7 +78,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files) {
 		List<String> errors = new ArrayList<>();
 		MoveSelection all = MoveSelection.ofBackup(self, order);
-		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> Dump.labelOf(Labels.BACKUP_LEAVE, one, self),
+		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> BackupLabels.read(Labels.BACKUP_LEAVE, one, self),
 				new ForeignDatabases(all, self).find(), errors::add);
 		MoveSelection selection = left.rest();
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));

@@ -226,7 +226,7 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 	private List<String> leftPaths(NodeName node, ContainerSummary row) {
 		DataHost host = this.hosts.open(node, RequestContext.ofNode());
 		ContainerDetails container = host.client().find(row.id());
-		return (container != null) ? DatabasePaths.split(Dump.labelOf(Labels.BACKUP_LEAVE, container, host))
+		return (container != null) ? DatabasePaths.split(BackupLabels.read(Labels.BACKUP_LEAVE, container, host))
 				: List.of();
 	}
 

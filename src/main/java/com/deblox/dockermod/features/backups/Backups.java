@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.docker.TarStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;

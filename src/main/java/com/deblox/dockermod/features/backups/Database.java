@@ -25,8 +25,14 @@ import org.springframework.core.io.ClassPathResource;
 record Database(Kind kind, List<String> paths) {
 
 	static Optional<Database> of(ContainerDetails container, DataHost host) {
-		String label = Dump.labelOf(Labels.BACKUP, container, host);
+		String label = BackupLabels.read(Labels.BACKUP, container, host);
 		return label.isEmpty() ? Optional.empty() : Optional.of(parse(label, container));
+	}
+
+	/** Returns one of a dump's labels, or else what {@value Labels#BACKUP} stands for. */
+	static String commandOf(String label, ContainerDetails container, DataHost host) {
+		String own = BackupLabels.read(label, container, host);
+		return own.isEmpty() ? of(container, host).map((database) -> database.expand(label)).orElse("") : own;
 	}
 
 	static Database parse(String label, ContainerDetails container) {
@@ -61,7 +67,7 @@ record Database(Kind kind, List<String> paths) {
 
 	/** Returns the line that prints a server's files or dump in its container. */
 	String saveCommand() {
-		return "set -- " + Dump.quote(this.paths.getFirst()) + "\n" + switch (this.kind) {
+		return "set -- " + DumpCommands.quote(this.paths.getFirst()) + "\n" + switch (this.kind) {
 			case POSTGRES -> script("server", "postgres");
 			case MARIADB -> script("server", "root-password", "mariadb");
 			case MYSQL -> script("server", "root-password", "mysql-dump");

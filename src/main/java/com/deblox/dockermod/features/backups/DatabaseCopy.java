@@ -34,7 +34,7 @@ record DatabaseCopy(ContainerDetails container, Database database, DumpPlan.Repl
 		if (database == null || database.isDumped()) {
 			return Stream.empty();
 		}
-		if (!Dump.labelOf(Labels.DUMP, container, self).isEmpty()) {
+		if (!BackupLabels.read(Labels.DUMP, container, self).isEmpty()) {
 			throw DataHost.refusal(container.name() + " has the labels " + Labels.BACKUP + " and " + Labels.DUMP
 					+ ": remove one of them");
 		}
@@ -79,8 +79,8 @@ record DatabaseCopy(ContainerDetails container, Database database, DumpPlan.Repl
 		List<String> tree = List.of(this.place.tree());
 		helper.open(tree, "direct").text();
 		if (this.database.kind() != Database.Kind.SQLITE) {
-			return new HelperCommand(helper.host(), this.container.id(), false, Dump.words(this.database.saveCommand()),
-					title());
+			return new HelperCommand(helper.host(), this.container.id(), false,
+					DumpCommands.words(this.database.saveCommand()), title());
 		}
 		// Few images have sqlite3. Even a reader writes to the index of the journal.
 		HelperContainer.Mount mount = mounts.stream()

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.archive.PieceFiles;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.helpers.HelperCommand;
@@ -38,8 +39,8 @@ final class DumpFiles {
 		for (DumpPlan plan : backup.dumps()) {
 			String title = "The dump of " + plan.container().name();
 			this.steps.add(new Step(plan.container(),
-					() -> new HelperCommand(services.self(), plan.container().id(), false, Dump.words(plan.command()),
-							title),
+					() -> new HelperCommand(services.self(), plan.container().id(), false,
+							DumpCommands.words(plan.command()), title),
 					(output) -> new PieceFiles(output, plan.dump().tree(),
 							title + " has printed nothing: let the command in its label " + Labels.DUMP
 									+ " write to standard output")::next));

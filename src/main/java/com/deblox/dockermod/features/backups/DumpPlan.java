@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.MountRequest;
@@ -33,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * dump has, or {@code null}
  */
 record DumpPlan(ContainerDetails container, String command, List<Replaced> replaced, @Nullable String settings,
-		Dump dump) {
+		SavedDump dump) {
 
 	/**
 	 * Reads the labels of a container.
@@ -41,17 +42,17 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 	 * @return {@code null} if the backup takes the container's files
 	 */
 	static @Nullable DumpPlan of(ContainerDetails container, DataHost self, List<MountReport> reports) {
-		String command = canRunIn(container) ? Dump.commandOf(Labels.DUMP, container, self) : "";
+		String command = canRunIn(container) ? Database.commandOf(Labels.DUMP, container, self) : "";
 		if (command.isEmpty()) {
 			return null;
 		}
-		String load = Dump.commandOf(Labels.LOAD, container, self);
+		String load = Database.commandOf(Labels.LOAD, container, self);
 		if (load.isEmpty()) {
 			throw DataHost.refusal(container.name() + " has the label " + Labels.DUMP
 					+ ", and no restore could load that dump: add the label " + Labels.LOAD);
 		}
 		checkEnded(container, command, self);
-		String label = Dump.commandOf(Labels.DUMP_REPLACES, container, self);
+		String label = Database.commandOf(Labels.DUMP_REPLACES, container, self);
 		DatabasePaths paths = DatabasePaths.of(container, self.client().findImageOf(container), label);
 		List<Replaced> replaced = paths.all()
 			.stream()
@@ -60,7 +61,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 			.toList();
 		return new DumpPlan(container, command, replaced,
 				(paths.postgres() != null) ? locate(container, paths.postgres(), reports).tree() : null,
-				new Dump(container.name(), load, replaced.stream().map(Replaced::tree).toList(),
+				new SavedDump(container.name(), load, replaced.stream().map(Replaced::tree).toList(),
 						(label.isEmpty() && replaced.isEmpty()) ? findCopied(container, self, reports) : List.of(),
 						replaced.isEmpty() ? "" : Objects.toString(paths.postgres(), "")));
 	}
@@ -121,7 +122,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 	 * a killed process of its container for a crash.
 	 */
 	static void checkEnded(ContainerDetails container, String command, DataHost self) {
-		List<String> words = Dump.words(command);
+		List<String> words = DumpCommands.words(command);
 		for (String id : DockerFormat.texts(container.json().path("ExecIDs"))) {
 			JsonNode exec = self.client().executeIfFound("GET", DockerPath.of("exec", id, "json"));
 			if (exec != null && exec.path("Running").asBoolean(false)

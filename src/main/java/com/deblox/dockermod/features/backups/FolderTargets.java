@@ -24,7 +24,7 @@ import com.deblox.dockermod.features.projectfiles.SavedProject;
  * the home all others. A restore replaces only what a service writes to, and what the
  * project reads in its own folder, so a checkout keeps its other files.
  */
-record FolderTargets(RestoreOrder order, SavedProject project, ComposeModel model, List<SavedMount> mounts,
+record FolderTargets(RestoreOrder order, SavedProject project, ComposeModel model, List<DataMount> mounts,
 		ReplicaHosts hosts) {
 
 	void addTo(Function<NodeName, DataSwap.Part> parts) {
@@ -61,7 +61,7 @@ record FolderTargets(RestoreOrder order, SavedProject project, ComposeModel mode
 		return this.order.manifest().has(RestoredData.FORMER);
 	}
 
-	private Use useOf(SavedMount mount) {
+	private Use useOf(DataMount mount) {
 		boolean isData = !mount.isReadOnlyIn(this.model);
 		return new Use(
 				this.order.services().placement().isShared(mount.source()) ? this.order.home()
@@ -102,7 +102,7 @@ record FolderTargets(RestoreOrder order, SavedProject project, ComposeModel mode
 		// what the backup has left out must not vanish with the folder around it
 		Stream
 			.concat(this.order.manifest().path("leftOut").findValuesAsString("path").stream(),
-					this.mounts.stream().filter((mount) -> mount.tree().isEmpty()).map(SavedMount::source))
+					this.mounts.stream().filter((mount) -> mount.tree().isEmpty()).map(DataMount::source))
 			.filter((path) -> isInside(path, replaced))
 			.forEach(part.left()::add);
 		List<String> types = ask("types", paths).lines().toList();

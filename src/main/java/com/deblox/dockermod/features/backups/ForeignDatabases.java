@@ -57,7 +57,7 @@ record ForeignDatabases(MoveSelection selection, DataHost self) {
 	 * Returns the volumes and folders with the database that a container's labels name.
 	 */
 	private Stream<String> storageOf(ContainerDetails container) {
-		List<String> left = DatabasePaths.split(Dump.labelOf(Labels.BACKUP_LEAVE, container, this.self));
+		List<String> left = DatabasePaths.split(BackupLabels.read(Labels.BACKUP_LEAVE, container, this.self));
 		return pathsOf(container).stream()
 			.flatMap((path) -> DatabasePaths.mountOf(container, path).stream())
 			.filter((mount) -> !left.contains(mount.destination()))
@@ -66,11 +66,11 @@ record ForeignDatabases(MoveSelection selection, DataHost self) {
 
 	private List<String> pathsOf(ContainerDetails container) {
 		try {
-			return Dump.labelOf(Labels.DUMP, container, this.self).isEmpty()
+			return BackupLabels.read(Labels.DUMP, container, this.self).isEmpty()
 					? Database.of(container, this.self).map(Database::paths).orElse(List.of())
 					: DatabasePaths
 						.of(container, this.self.client().findImageOf(container),
-								Dump.labelOf(Labels.DUMP_REPLACES, container, this.self))
+								BackupLabels.read(Labels.DUMP_REPLACES, container, this.self))
 						.all();
 		}
 		catch (EngineException ex) {

@@ -12,10 +12,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.docker.BackupTrailer;
-import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.archive.PieceFiles;
 import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;

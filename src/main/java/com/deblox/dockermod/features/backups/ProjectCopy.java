@@ -13,9 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -159,7 +161,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			.addTo(files);
 		this.manifest.putPOJO(ProjectRestore.PROJECT,
 				new SavedProject(this.name, this.original.owner(), this.layout, files));
-		List<Dump> dumps = DumpRestore.of(this.saved);
+		List<SavedDump> dumps = DumpRestore.of(this.saved);
 		for (SavedContainer had : containers.stream().filter((one) -> !skipped.contains(one.service())).toList()) {
 			Map<String, String> anonymous = new TreeMap<>();
 			had.anonymousVolumes()
@@ -171,7 +173,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 						had.imageId(), had.digests(), anonymous));
 			// all storage of the copy is new, so each dump can be loaded
 			dumps.stream().filter((dump) -> dump.container().equals(had.name())).forEach((dump) -> {
-				Dump own = new Dump(container, dump.load(), List.of(), dump.copied(), dump.settings())
+				SavedDump own = new SavedDump(container, dump.load(), List.of(), dump.copied(), dump.settings())
 					.leaving(this.choice.leave());
 				this.dumps.put(dump.tree(), own.tree());
 				this.dumps.put(dump.settingsTree(), own.settingsTree());

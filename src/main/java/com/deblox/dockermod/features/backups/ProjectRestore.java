@@ -11,8 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -148,7 +150,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 				+ ": set each with 'dockermod secret set -p " + project + " NAME'. " + OLD_VALUE;
 	}
 
-	@Nullable SavedContainer containerOf(Dump dump) {
+	@Nullable SavedContainer containerOf(SavedDump dump) {
 		return this.containers.stream().filter((one) -> one.name().equals(dump.container())).findFirst().orElse(null);
 	}
 

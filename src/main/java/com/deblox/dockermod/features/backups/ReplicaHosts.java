@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.SavedContainer;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -32,7 +33,7 @@ final class ReplicaHosts {
 
 	private final ProjectStarts.Preview deploy;
 
-	private final List<SavedMount> mounts;
+	private final List<DataMount> mounts;
 
 	private final RestoreCheck check;
 
@@ -42,7 +43,7 @@ final class ReplicaHosts {
 
 	private final Set<String> homeless = new TreeSet<>();
 
-	ReplicaHosts(ProjectRestore saved, ProjectStarts.Preview deploy, List<SavedMount> mounts, RequestContext context) {
+	ReplicaHosts(ProjectRestore saved, ProjectStarts.Preview deploy, List<DataMount> mounts, RequestContext context) {
 		this.saved = saved;
 		this.deploy = deploy;
 		this.mounts = mounts;
@@ -78,7 +79,7 @@ final class ReplicaHosts {
 	}
 
 	private NodeName choose(SavedContainer container) {
-		List<SavedMount> own = this.mounts.stream()
+		List<DataMount> own = this.mounts.stream()
 			.filter((mount) -> mount.container().equals(container.name()))
 			.toList();
 		NodeName preferred = current(container).map(ProjectCatalog::nodeOf)
@@ -98,7 +99,7 @@ final class ReplicaHosts {
 	}
 
 	/** Finds the new host of a container that had the same host. */
-	private Optional<NodeName> neighbour(List<SavedMount> own) {
+	private Optional<NodeName> neighbour(List<DataMount> own) {
 		return this.mounts.stream()
 			.filter((other) -> !own.isEmpty() && other.node().equals(own.getFirst().node()))
 			.flatMap((other) -> Stream.ofNullable(this.hosts.get(other.container())))
@@ -112,7 +113,7 @@ final class ReplicaHosts {
 				: this.check.placement().hostsFor(service, preferred, this.context);
 	}
 
-	private Stream<NodeName> hostsOfVolume(SavedMount mount) {
+	private Stream<NodeName> hostsOfVolume(DataMount mount) {
 		if (mount.isFolder() || mount.isOnOtherStorage()) {
 			return Stream.empty();
 		}
@@ -129,12 +130,12 @@ final class ReplicaHosts {
 	 * Whether only its anonymous volumes tie a replica of a service that had several
 	 * hosts.
 	 */
-	private boolean spreads(SavedContainer container, List<SavedMount> own) {
+	private boolean spreads(SavedContainer container, List<DataMount> own) {
 		ComposeModel model = this.deploy.model();
 		return !own.isEmpty() && own.stream().allMatch((mount) -> DockerFormat.isId(mount.source()))
 				&& this.mounts.stream()
 					.filter((mount) -> mount.service().equals(container.service()))
-					.map(SavedMount::node)
+					.map(DataMount::node)
 					.distinct()
 					.count() > 1
 				&& this.saved.services().fileHosts().spans(model, model.entry("services", container.service()));

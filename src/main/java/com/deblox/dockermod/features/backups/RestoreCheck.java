@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -36,7 +37,7 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, ServicePlacement p
 	 * second home, after which no deploy would find it.
 	 */
 	void checkKeptVolumes(JsonNode manifest, List<VolumeDetails> restored, List<String> leave) {
-		List<SavedMount> mounts = SavedMount.allOf(manifest);
+		List<DataMount> mounts = DataMount.allOf(manifest);
 		List<String> origins = restored.stream()
 			.filter((volume) -> volume.hasLabel(Labels.PROJECT))
 			.flatMap((volume) -> originOf(volume, mounts))
@@ -51,11 +52,11 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, ServicePlacement p
 	}
 
 	/** Returns a volume's host at the time of the backup, if the mounts show it. */
-	private static Stream<String> originOf(VolumeDetails volume, List<SavedMount> mounts) {
-		boolean hadOneHost = mounts.stream().map(SavedMount::node).distinct().count() == 1;
+	private static Stream<String> originOf(VolumeDetails volume, List<DataMount> mounts) {
+		boolean hadOneHost = mounts.stream().map(DataMount::node).distinct().count() == 1;
 		return mounts.stream()
 			.filter((mount) -> hadOneHost || mount.source().equals(volume.name()))
-			.map(SavedMount::node);
+			.map(DataMount::node);
 	}
 
 	/**
@@ -63,7 +64,7 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, ServicePlacement p
 	 * @param source the mount's source, or a path in it
 	 * @param dumps the dumps to load, each with its service
 	 */
-	void checkKept(String source, SavedMount mount, NodeName host, ComposeModel model, Map<Dump, String> dumps) {
+	void checkKept(String source, DataMount mount, NodeName host, ComposeModel model, Map<SavedDump, String> dumps) {
 		boolean hasData = mount.isFolder() ? checkKeptFolder(source, mount, host)
 				: (mount.isOnOtherStorage() || !holders(source).isEmpty());
 		dumps.forEach((dump, service) -> {
@@ -94,7 +95,7 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, ServicePlacement p
 	 * Returns whether the service can find a database in a folder that the restore does
 	 * not write.
 	 */
-	private boolean checkKeptFolder(String path, SavedMount mount, NodeName host) {
+	private boolean checkKeptFolder(String path, DataMount mount, NodeName host) {
 		DiskSurvey.Entry found = survey(path, host);
 		if (found.hasContent()) {
 			return DatabasePaths.canHaveDatabase(path, found);

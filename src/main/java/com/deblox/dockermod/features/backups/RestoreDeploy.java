@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
@@ -137,7 +139,7 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 		}
 		if (outcome.error() != null && !data.unloaded().isEmpty()) {
 			report.fail("The database of "
-					+ data.unloaded().stream().map(Dump::container).collect(Collectors.joining(", "))
+					+ data.unloaded().stream().map(SavedDump::container).collect(Collectors.joining(", "))
 					+ " is not restored, and its storage can have a part of its dump, so do not deploy "
 					+ project.name() + ". The other data is restored. Fix this, and repeat the restore with --replace: "
 					+ outcome.error());

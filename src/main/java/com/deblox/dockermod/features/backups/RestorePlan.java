@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -44,7 +46,7 @@ final class RestorePlan {
 
 	private final ProjectStarts.Preview deploy;
 
-	private final List<SavedMount> mounts;
+	private final List<DataMount> mounts;
 
 	private final ReplicaHosts hosts;
 
@@ -56,14 +58,14 @@ final class RestorePlan {
 
 	private final Map<String, Map<String, String>> anonymous = new TreeMap<>();
 
-	private final Map<Dump, SavedContainer> dumps = new LinkedHashMap<>();
+	private final Map<SavedDump, SavedContainer> dumps = new LinkedHashMap<>();
 
 	RestorePlan(RestoreOrder order, SavedProject project, ProjectStarts.Preview deploy) {
 		this.order = order;
 		this.project = project;
 		this.deploy = deploy;
 		this.check = order.services().restoreCheck();
-		this.mounts = SavedMount.allOf(order.manifest());
+		this.mounts = DataMount.allOf(order.manifest());
 		this.hosts = new ReplicaHosts(order.saved(), deploy, this.mounts, order.context());
 		List<VolumeDetails> volumes = HostRestore.volumes(order.manifest(), order.choice());
 		volumes.forEach(this::planVolume);
@@ -95,7 +97,7 @@ final class RestorePlan {
 		return this.anonymous;
 	}
 
-	Map<Dump, SavedContainer> dumps() {
+	Map<SavedDump, SavedContainer> dumps() {
 		return this.dumps;
 	}
 
@@ -139,7 +141,7 @@ final class RestorePlan {
 	private Set<String> servicesWithData() {
 		return this.mounts.stream()
 			.filter((mount) -> isWritten(mount.tree()) && !mount.isReadOnlyIn(this.deploy.model()))
-			.map(SavedMount::service)
+			.map(DataMount::service)
 			.collect(Collectors.toSet());
 	}
 
@@ -265,7 +267,7 @@ final class RestorePlan {
 	/**
 	 * A dump is loaded only into storage that this restore has emptied, or found empty.
 	 */
-	private void planDump(Dump dump) {
+	private void planDump(SavedDump dump) {
 		RestoreSelection choice = this.order.choice();
 		SavedContainer container = this.order.saved().containerOf(dump);
 		if (container == null || !starts(container)) {
@@ -297,8 +299,8 @@ final class RestorePlan {
 			.ifPresent((path) -> {
 				throw FolderTargets.occupied(path, host);
 			});
-		Dump loaded = dump.leaving(choice.leave());
-		loaded.overlap().ifPresent(this.order.report()::fail);
+		SavedDump loaded = dump.leaving(choice.leave());
+		DumpCommands.overlap(loaded).ifPresent(this.order.report()::fail);
 		this.dumps.put(loaded, container);
 	}
 
@@ -310,8 +312,8 @@ final class RestorePlan {
 							&& !UnixPaths.isIn(tree, FolderRestore.treesOf(part.left())));
 	}
 
-	private void checkKept(SavedMount mount) {
-		Map<Dump, String> loads = new HashMap<>();
+	private void checkKept(DataMount mount) {
+		Map<SavedDump, String> loads = new HashMap<>();
 		this.dumps.forEach((dump, container) -> loads.put(dump, container.service()));
 		List<String> kept = isWritten(mount.tree())
 				? this.order.choice().leave().stream().filter((left) -> left.startsWith(mount.source() + "/")).toList()

@@ -11,10 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -117,7 +119,7 @@ final class RestoredData implements DeployData {
 		return this.loaded;
 	}
 
-	List<Dump> unloaded() {
+	List<SavedDump> unloaded() {
 		return this.plan.dumps().keySet().stream().filter((dump) -> !this.loaded.contains(dump.container())).toList();
 	}
 
@@ -128,7 +130,7 @@ final class RestoredData implements DeployData {
 
 	@Override
 	public void removeUnloaded() {
-		for (Dump dump : unloaded()) {
+		for (SavedDump dump : unloaded()) {
 			this.order.services()
 				.projectBackups()
 				.containersOf(this.project)
@@ -184,7 +186,7 @@ final class RestoredData implements DeployData {
 	@Override
 	public boolean load(ContainerSummary container, NodeName host, Consumer<String> output) {
 		boolean restarts = false;
-		for (Map.Entry<Dump, SavedContainer> dump : this.plan.dumps().entrySet()) {
+		for (Map.Entry<SavedDump, SavedContainer> dump : this.plan.dumps().entrySet()) {
 			if (dump.getValue().hasPlaceOf(container)) {
 				output.accept("Container " + container.name() + "  Loading its dump");
 				restarts |= new DumpRestore(this.order).load(dump.getKey(), container.id(), this.order.open(host));

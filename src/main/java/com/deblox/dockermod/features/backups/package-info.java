@@ -20,8 +20,8 @@
  */
 @ApplicationModule(id = "backups",
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
-				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
-				"formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
+				"membership", "observability", "rest", "security", "web", "archive", "bytes", "client", "docker",
+				"engine", "formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
 				"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "snapshots", "secrets",
 				"compose", "replication", "settings", "problems", "updates", "rights" })
 @NullMarked

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import com.deblox.dockermod.base.docker.CheckedBackupTests;
+import com.deblox.dockermod.base.archive.CheckedBackupTests;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;

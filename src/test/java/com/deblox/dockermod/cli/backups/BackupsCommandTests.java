@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import com.deblox.dockermod.base.docker.BackupChecksums;
+import com.deblox.dockermod.base.archive.BackupChecksums;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.settings.FolderSettings;
 import com.deblox.dockermod.cli.CliEnvironment;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;

@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
-import com.deblox.dockermod.base.docker.CheckedBackup;
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.docker.TarReader;
 import com.deblox.dockermod.base.engine.EngineException;

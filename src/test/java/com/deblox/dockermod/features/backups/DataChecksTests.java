@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.VolumeDetails;
@@ -157,9 +159,8 @@ class DataChecksTests {
 				json("{'services': {'web': {MOUNT}, 'db': {MOUNT}, 'dumper': {MOUNT, 'depends_on': {'db': {}}}}}"
 					.replace("MOUNT", "'volumes': [{'target': '/d'}]")));
 		hostHas(path, type);
-		Dump dump = DumpRestore.of(json("{'dumps': [{'container': 'p-dumper-1'}]}")).getFirst();
-		this.check.checkKept(path, new SavedMount("", "", service, "/d", path, ""), SELF, model,
-				Map.of(dump, "dumper"));
+		SavedDump dump = DumpRestore.of(json("{'dumps': [{'container': 'p-dumper-1'}]}")).getFirst();
+		this.check.checkKept(path, new DataMount("", "", service, "/d", path, ""), SELF, model, Map.of(dump, "dumper"));
 	}
 
 	/** Returns the errors of a backup that has the project's folder, and only web. */

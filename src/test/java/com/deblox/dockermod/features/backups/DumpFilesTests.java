@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.features.helpers.HelperCommand;
@@ -44,7 +45,7 @@ class DumpFilesTests {
 		BackupPlan plan = mock();
 		when(plan.dumps()).thenReturn(
 				List.of(new DumpPlan(new ContainerDetails(JsonNodeFactory.instance.objectNode().put("Name", "/db")),
-						"dump", List.of(), "volumes/v", new Dump("db", "load", List.of(), List.of(), "/d"))));
+						"dump", List.of(), "volumes/v", new SavedDump("db", "load", List.of(), List.of(), "/d"))));
 		List<String> names = new ArrayList<>();
 		try (MockedConstruction<HelperCommand> _ = mockConstruction(HelperCommand.class, (command, context) -> {
 			InputStream output = new ByteArrayInputStream(new byte[sizes[context.getCount() - 1]]);

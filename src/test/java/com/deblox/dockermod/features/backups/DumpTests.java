@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.time.Duration;
 import java.util.List;
 
+import com.deblox.dockermod.base.archive.SavedDump;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests how the command of a {@link Dump} runs.
+ * Tests how the command of a {@link SavedDump} runs.
  */
 class DumpTests {
 
@@ -24,7 +25,8 @@ class DumpTests {
 			["false", "||", "true"]        @ 1
 			""")
 	void commandFailsIfAnyOfItsPartsDoes(String command, int status) throws Exception {
-		Process process = new ProcessBuilder(Dump.words(command)).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+		Process process = new ProcessBuilder(DumpCommands.words(command))
+			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 			.start();
 		assertThat(process.waitFor(Duration.ofMinutes(1))).isTrue();
 		assertThat(process.exitValue()).isEqualTo(status);
@@ -32,20 +34,20 @@ class DumpTests {
 
 	@Test
 	void byHandRestoresTheSettings() {
-		assertThat(new Dump("db", "psql", List.of(), List.of(), "/data").byHand())
+		assertThat(DumpCommands.byHand(new SavedDump("db", "psql", List.of(), List.of(), "/data")))
 			.endsWith("psql && tar -xOf FILE dumps/_db | docker cp - db:/data && docker restart db");
 	}
 
 	@Test
 	void loadOnTopOfCopiedFilesIsAnErrorUnlessTheyAreLeftOut() {
-		Dump dump = new Dump("db", "psql", List.of(), List.of("data", "/srv/db"), "");
-		assertThat(dump.leaving(List.of("data")).overlap().orElseThrow()).contains("files of /srv/db.", "--leave");
-		assertThat(dump.leaving(List.of("data", "/srv")).overlap()).isEmpty();
+		SavedDump dump = new SavedDump("db", "psql", List.of(), List.of("data", "/srv/db"), "");
+		assertThat(DumpCommands.overlap(dump.leaving(List.of("data"))).orElseThrow()).contains("files of /srv/db.", "--leave");
+		assertThat(DumpCommands.overlap(dump.leaving(List.of("data", "/srv")))).isEmpty();
 	}
 
 	@Test
 	void byHandQuotesTheCommand() {
-		assertThat(new Dump("db", "sed 's/a/b/' | psql", List.of(), List.of(), "").byHand())
+		assertThat(DumpCommands.byHand(new SavedDump("db", "sed 's/a/b/' | psql", List.of(), List.of(), "")))
 			.endsWith("tar -xOf FILE dumps/db | docker exec -i db sh -c 'sed '\\''s/a/b/'\\'' | psql'");
 	}
 

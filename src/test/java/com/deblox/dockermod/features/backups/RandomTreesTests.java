@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
-import com.deblox.dockermod.base.docker.CheckedBackup;
+import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.helpers.OddFiles;

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.CheckedBackup;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.docker.BackupTrailer;
-import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -80,15 +81,15 @@ class ReleasedBackupsTests {
 			assertThat(saved.project()).isEqualTo(
 					new SavedProject("shop", "ann", new ProjectLayout("/srv/shop", List.of("compose.yaml"), List.of()),
 							Map.of("compose.yaml", "the-text")));
-			assertThat(SavedMount.allOf(manifest)).containsExactly(
-					new SavedMount("node1", "shop-db-1", "db", "/data", "shop_data", HostVolumes.tree("shop_data")));
+			assertThat(DataMount.allOf(manifest)).containsExactly(
+					new DataMount("node1", "shop-db-1", "db", "/data", "shop_data", HostVolumes.tree("shop_data")));
 			assertThat(DockerFormat.texts(manifest.path(ProjectRestore.SECRET_VERSIONS)))
 				.containsExactly("the-version");
 			String image = saved.containers().getFirst().imageId();
 			assertThat(DockerFormat.texts(manifest.path(ImageFiles.FIELD))).containsExactly(image);
-			Dump dump = DumpRestore.of(manifest).getFirst();
+			SavedDump dump = DumpRestore.of(manifest).getFirst();
 			assertThat(dump)
-				.isEqualTo(new Dump("shop-db-1", "psql", List.of("volumes/shop_data/18"), List.of(), "/data/18"));
+				.isEqualTo(new SavedDump("shop-db-1", "psql", List.of("volumes/shop_data/18"), List.of(), "/data/18"));
 
 			Path folder = Files.createTempDirectory(root, "restored");
 			run(folder, "gzip -dc \"$1\" | copy restore", backup.toAbsolutePath().toString());
@@ -112,13 +113,13 @@ class ReleasedBackupsTests {
 
 	@Test
 	void dumpsAndRecordsKeepTheirFormats() throws IOException {
-		Released.assertRecord("backup-dump", Dump.class);
+		Released.assertRecord("backup-dump", SavedDump.class);
 		Released.assertRecord("backup-record", BackupRecord.class);
 	}
 
 	@Test
 	void dumpAndItsSettingsKeepTheirPlacesInTheArchive() {
-		Dump dump = new Dump("shop-db-1", "psql", List.of(), List.of(), "/data");
+		SavedDump dump = new SavedDump("shop-db-1", "psql", List.of(), List.of(), "/data");
 		assertThat(dump.tree()).isEqualTo("dumps/shop-db-1");
 		assertThat(dump.settingsTree()).isEqualTo("dumps/_shop-db-1");
 	}

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.base.docker;
+package com.deblox.dockermod.base.archive;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.base.docker;
+package com.deblox.dockermod.base.archive;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
+import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.tar.TarUtils;

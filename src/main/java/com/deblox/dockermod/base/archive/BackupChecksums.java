@@ -1,4 +1,4 @@
-package com.deblox.dockermod.base.docker;
+package com.deblox.dockermod.base.archive;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
+import com.deblox.dockermod.base.docker.TarHeaders;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,17 +1,16 @@
-package com.deblox.dockermod.features.backups;
+package com.deblox.dockermod.base.archive;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 
-import com.deblox.dockermod.base.docker.BackupChecksums;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a stream of unknown length into a folder of numbered files in a tar archive. A
  * header needs the size of its file, and in this way no host needs room for the whole.
  */
-final class PieceFiles {
+public final class PieceFiles {
 
 	private static final int PIECE = 1024 * 1024;
 
@@ -23,14 +22,14 @@ final class PieceFiles {
 
 	private long count;
 
-	PieceFiles(InputStream content, String tree, @Nullable String errorIfEmpty) {
+	public PieceFiles(InputStream content, String tree, @Nullable String errorIfEmpty) {
 		this.content = content;
 		this.tree = tree;
 		this.errorIfEmpty = errorIfEmpty;
 	}
 
 	/** Returns the next file with its header, or {@code null} after the last one. */
-	byte @Nullable [] next() throws IOException {
+	public byte @Nullable [] next() throws IOException {
 		byte[] piece = this.content.readNBytes(PIECE);
 		if (piece.length > 0) {
 			return BackupChecksums.file(String.format(Locale.ROOT, "%s/%09d", this.tree, ++this.count), piece);

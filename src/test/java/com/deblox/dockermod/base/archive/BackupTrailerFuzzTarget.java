@@ -1,4 +1,4 @@
-package com.deblox.dockermod.base.docker;
+package com.deblox.dockermod.base.archive;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
+import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 

@@ -18,18 +18,18 @@ import tools.jackson.databind.JsonNode;
  * @param source the name of the volume, or the path on the host
  * @param tree its place in the archive, or an empty string
  */
-record SavedMount(String node, String container, String service, String path, String source, String tree) {
+record DataMount(String node, String container, String service, String path, String source, String tree) {
 
-	static List<SavedMount> allOf(JsonNode manifest) {
-		return manifest.path("mounts").valueStream().map(SavedMount::of).filter(SavedMount::hasData).toList();
+	static List<DataMount> allOf(JsonNode manifest) {
+		return manifest.path("mounts").valueStream().map(DataMount::of).filter(DataMount::hasData).toList();
 	}
 
-	private static SavedMount of(JsonNode report) {
+	private static DataMount of(JsonNode report) {
 		String tree = report.path("copy").asString("");
 		String source = Objects.requireNonNullElse(MovedFolder.pathOfTree(tree),
 				List.of("bind", "volume").contains(report.path("type").asString(""))
 						? report.path("source").asString("") : "");
-		return new SavedMount(report.path("dockerInstance").asString(""), report.path("container").asString(""),
+		return new DataMount(report.path("dockerInstance").asString(""), report.path("container").asString(""),
 				report.path("service").asString(""), report.path("path").asString(""),
 				source.startsWith("/") ? UnixPaths.clean(source) : source, tree);
 	}

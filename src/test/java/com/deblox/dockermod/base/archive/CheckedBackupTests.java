@@ -1,4 +1,4 @@
-package com.deblox.dockermod.base.docker;
+package com.deblox.dockermod.base.archive;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.base.docker.TarHeaders;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
