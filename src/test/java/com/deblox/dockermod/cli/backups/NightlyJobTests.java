@@ -1,0 +1,108 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Whole nights, from the command line to the calls of restic.
+ */
+class NightlyJobTests {
+
+	private final FakeCluster cluster = new FakeCluster("a");
+
+	@TempDir
+	private Path home;
+
+	private BackupHost host;
+
+	@BeforeEach
+	void setUp() throws IOException {
+		this.cluster.projects.putAll(Map.of("shop", "orders", "wiki", "pages"));
+		this.host = new BackupHost(this.home);
+		this.host.connect(this.cluster);
+		this.host.run(0, "backups setup fake:storage");
+	}
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void nightSavesTidiesChecksAndTries() throws IOException {
+		assertThat(this.host.run(0, "backups run --try")).contains("2 of 2 backups are complete");
+		assertThat(this.cluster.steps).containsExactly("save shop", "confirm shop", "save wiki", "confirm wiki",
+				"try shop", "remove try-1", "try wiki", "remove try-1");
+		assertThat(this.host.backups()).containsExactly("shop,complete,worked", "wiki,complete,worked",
+				"cluster,complete,-");
+		assertThat(this.host.resticCalls()).map((call) -> call.split(" ", 2)[0])
+			.containsSubsequence("backup", "backup", "backup", "forget", "prune", "check", "dump", "dump");
+		assertThat(this.cluster.node.requests).contains("POST /cluster/backups?stop=true&empty=true");
+		assertThat(this.cluster.restored).containsExactly("shop", "wiki");
+		assertThat(this.cluster.nights).containsExactly("");
+		assertThat(this.cluster.holder).isEmpty();
+	}
+
+	@Test
+	void secondJobDoesNothingUntilTheNextNight() {
+		this.host.run(0, "backups run --unless-done");
+		assertThat(this.host.run(0, "backups run --unless-done")).contains("has just saved everything");
+		assertThat(this.host.backups()).hasSize(3);
+		this.host.nextNight();
+		this.host.run(0, "backups run --unless-done");
+		assertThat(this.host.backups()).hasSize(6);
+	}
+
+	@Test
+	void failuresCostNoOtherStepAndAreReported() throws IOException {
+		this.cluster.projects.put("blog", "posts");
+		this.cluster.refused.add("blog");
+		this.cluster.incomplete.add("shop");
+		Files.createFile(this.home.resolve("fails-prune"));
+		this.host.run(4, "backups run --try");
+		assertThat(this.host.backups()).containsExactly("shop,incomplete,-", "wiki,complete,worked",
+				"cluster,complete,-");
+		assertThat(this.cluster.steps).doesNotContain("confirm shop");
+		assertThat(this.cluster.nights).singleElement()
+			.asString()
+			.contains("No complete backup was made of blog, shop", "The old backups are not removed");
+	}
+
+	@Test
+	void snapshotWithoutItsResultDoesNotCountAndGoesInTheNextNight() throws IOException {
+		Path fault = Files.createFile(this.home.resolve("fails-tag"));
+		assertThat(this.host.run(1, "backups run")).contains("the storage refuses");
+		assertThat(this.cluster.steps).containsExactly("save shop", "miss shop", "save wiki", "miss wiki");
+		assertThat(this.host.backups()).isEmpty();
+		Files.delete(fault);
+		this.host.run(0, "backups run --unless-done");
+		assertThat(this.host.backups()).hasSize(3).hasSameSizeAs(this.home.resolve("repository").toFile().list());
+	}
+
+	@Test
+	void failedTryFailsTheJobAndTheNextOneRuns() {
+		after("confirm shop", () -> this.cluster.refused.add("shop"));
+		assertThat(this.host.run(4, "backups run --try")).contains("The try of shop has failed");
+		assertThat(this.host.backups()).contains("shop,complete,failed", "wiki,complete,worked");
+		assertThat(this.cluster.restored).containsExactly("wiki");
+	}
+
+	private void after(String step, Runnable change) {
+		this.cluster.isDown = (request) -> {
+			if (this.cluster.steps.contains(step)) {
+				change.run();
+			}
+			return false;
+		};
+	}
+
+}

@@ -1,0 +1,48 @@
+#!/bin/sh
+# Stands in for restic in the fast tests, because each real start takes half a second for its key. A snapshot is a folder, whose id
+# changes with its tags. It applies no policy of 'forget'. The file fails-VERB in HOME lets a command fail.
+set -eu
+shift
+echo "$*" >>"$HOME/restic.log"
+verb=$1
+shift
+
+fail() {
+  echo "Fatal: $1" >&2
+  exit 1
+}
+
+new_id() {
+  od -An -N32 -tx1 /dev/urandom | tr -d ' \n'
+}
+
+[ ! -e "$HOME/fails-$verb" ] || fail 'the storage refuses'
+[ "$verb" != init ] || mkdir "$HOME/repository"
+cd "$HOME/repository"
+
+case $verb in
+  backup)
+    cat >../upload
+    id=$(new_id)
+    mkdir "$id"
+    mv ../upload "$id/data"
+    printf '%s.%06dZ /%s %s' "${NOW%Z}" "$(($(wc -l <../restic.log)))" "$4" "$6" >"$id/head"
+    echo "{\"snapshot_id\": \"$id\", \"total_bytes_processed\": $(wc -c <"$id/data")}"
+    ;;
+  tag)
+    id=$(new_id)
+    cp -R "$3" "$id"
+    printf ,%s "$2" >>"$id/head"
+    rm -r "$3"
+    ;;
+  snapshots)
+    echo "[$(find . -name head -exec awk '{
+      gsub(",", "\",\"", $3)
+      printf "{\"id\": \"%s\", \"time\": \"%s\", \"paths\": [\"%s\"], \"tags\": [\"%s\"]}\n", substr(FILENAME, 3, 64), $1, $2, $3
+    }' {} + | paste -sd, -)]"
+    ;;
+  dump) cat "$2/data" ;;
+  forget) [ "$1" = --tag ] || rm -r "$1" ;;
+  init | cat | list | prune | check) ;;
+  *) fail "unknown command $verb" ;;
+esac
