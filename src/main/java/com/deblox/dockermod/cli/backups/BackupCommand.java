@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.archive.BackupChecksums;
-import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -129,12 +129,12 @@ public final class BackupCommand implements Callable<Integer> {
 		if (this.live || this.stop || this.dryRun || !this.output.equals("-") || !this.subject.isEmpty(false)) {
 			throw new CommandException(ExitStatus.USAGE, "--verify only reads an archive: leave out the other options");
 		}
-		JsonNode manifest = BackupInput.read(Path.of(this.name), this.parent.environment(), BackupInput::manifestOf);
+		BackupManifest manifest = BackupInput.read(Path.of(this.name), this.parent.environment(),
+				BackupInput::manifestOf);
 		this.parent.out()
-			.printNow("The backup of " + CliJson.text(manifest, "name") + " from " + CliJson.text(manifest, "time")
-					+ (manifest.has(BackupChecksums.FIELD)
-							? " matches the checksums of its " + manifest.path(BackupChecksums.FIELD).path("files")
-									+ " files and folders."
+			.printNow("The backup of " + manifest.name() + " from " + manifest.time()
+					+ (manifest.hasChecksums()
+							? " matches the checksums of its " + manifest.checkedFiles() + " files and folders."
 							: " is not cut off. An older version made it, so it has no checksums to compare."));
 		this.errors = BackupInput.errorsOf(manifest);
 	}
@@ -176,7 +176,7 @@ public final class BackupCommand implements Callable<Integer> {
 		}
 		JsonNode preview = new DryRun(this.parent).preview(withMode(DockerPath.of("cluster", "backups", "preview")),
 				this.subject.toOrder(this.name));
-		this.subject.reportNamesake(preview, this.parent);
+		this.subject.reportNamesake(CliJson.text(preview, "kind"), CliJson.text(preview, "name"), this.parent);
 		// the program that waits for the archive must not get this text
 		LinePrinter out = (path != null) ? this.parent.out() : this.parent.err();
 		out.printNow("The backup of the " + CliJson.text(preview, "kind") + " " + CliJson.text(preview, "name")
@@ -193,7 +193,7 @@ public final class BackupCommand implements Callable<Integer> {
 			.forEach((left) -> out.printNow(CliJson.text(left, "dockerInstance") + " would leave out "
 					+ CliJson.text(left, "path") + ": " + CliJson.text(left, "reason") + "."));
 		MovePreview.printMounts(preview, out);
-		BackupDownload.warnOfDrift(preview, this.parent);
+		BackupDownload.warnOfDrift(BackupInput.printable(preview), this.parent);
 		this.errors = CliJson.texts(preview, "errors");
 	}
 
@@ -209,24 +209,23 @@ public final class BackupCommand implements Callable<Integer> {
 		Path path = this.output.equals("-") ? null : path();
 		BackupDownload.Archive archive = (path != null) ? download.toFile(path) : download.toStandardOutput();
 		this.errors = archive.errors();
-		this.subject.reportNamesake(archive.manifest(), this.parent);
+		this.subject.reportNamesake(archive.manifest().kind(), archive.manifest().name(), this.parent);
 		if (path != null) {
 			this.parent.out()
 				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(archive.size())
 						+ ").");
 			archive.manifest()
-				.path("mounts")
-				.valueStream()
-				.filter((mount) -> mount.has("database"))
+				.mounts()
+				.stream()
+				.filter(SavedMount::hasDatabase)
 				.forEach((mount) -> this.parent.out()
-					.printNow("It has a consistent copy of the database of " + CliJson.text(mount, "container") + " in "
-							+ CliJson.text(mount, "copy") + "."));
+					.printNow("It has a consistent copy of the database of " + mount.container() + " in " + mount.copy()
+							+ "."));
 			archive.manifest()
-				.path(BackupTrailer.DUMPS)
+				.dumps()
 				.forEach((dump) -> this.parent.out()
-					.printNow("It has a dump of " + CliJson.text(dump, "container")
-							+ (dump.path("replaces").isEmpty() ? ", and all its files."
-									: " in place of " + String.join(", ", CliJson.texts(dump, "replaces")) + ".")));
+					.printNow("It has a dump of " + dump.container() + (dump.replaces().isEmpty()
+							? ", and all its files." : " in place of " + String.join(", ", dump.replaces()) + ".")));
 		}
 	}
 

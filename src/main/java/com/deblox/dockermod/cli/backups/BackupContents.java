@@ -6,10 +6,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.cli.output.CliJson;
-import tools.jackson.databind.JsonNode;
 
 /**
  * What an archive has and needs. The tags of its snapshot say so, because the manifest is
@@ -30,43 +29,37 @@ record BackupContents(StoredBackup backup) {
 	 */
 	private static final String PARTIAL = "folder-partial";
 
-	static List<String> tagsOf(JsonNode manifest) {
+	static List<String> tagsOf(BackupManifest manifest) {
 		List<String> tags = new ArrayList<>();
-		tags.add(StoredBackup.tag("host", CliJson.text(manifest, "dockerInstance")));
-		manifest.path("volumes")
-			.forEach((volume) -> tags
-				.add(StoredBackup.tag(volume.has("CopyOf") ? "copy" : "volume", CliJson.text(volume, "Name"))));
-		for (String folder : CliJson.texts(manifest, "folders")) {
-			if (mountsIn(folder, manifest)
-				.allMatch((mount) -> mount.path("dockerInstance").equals(manifest.path("dockerInstance")))) {
-				tags.add(StoredBackup.tag(!CliJson.texts(manifest, "writtenFolders").contains(folder) ? READ
+		tags.add(StoredBackup.tag("host", manifest.node()));
+		manifest.volumes()
+			.forEach((volume) -> tags.add(StoredBackup.tag(volume.isCopy() ? "copy" : "volume", volume.name())));
+		for (String folder : manifest.folders()) {
+			if (mountsIn(folder, manifest).allMatch((mount) -> mount.node().equals(manifest.node()))) {
+				tags.add(StoredBackup.tag(!manifest.writtenFolders().contains(folder) ? READ
 						: isWhole(folder, manifest) ? WRITTEN : PARTIAL, folder));
 			}
 		}
-		CliJson.texts(manifest, BackupTrailer.EXTERNAL).forEach((name) -> tags.add(StoredBackup.tag("external", name)));
-		CliJson.texts(manifest, BackupTrailer.PORTS).forEach((port) -> tags.add(StoredBackup.tag("port", port)));
-		CliJson.texts(manifest, "secretVersions").forEach((id) -> tags.add(StoredBackup.tag("secret", id)));
-		JsonNode containers = manifest.path("containers");
-		if (!containers.isEmpty() && containers.valueStream().noneMatch((one) -> one.path("running").asBoolean(true))) {
+		manifest.externalVolumes().forEach((name) -> tags.add(StoredBackup.tag("external", name)));
+		manifest.ports().forEach((port) -> tags.add(StoredBackup.tag("port", port)));
+		manifest.secretVersions().forEach((id) -> tags.add(StoredBackup.tag("secret", id)));
+		if (manifest.wasStopped()) {
 			tags.add(STOPPED);
 		}
 		return tags;
 	}
 
 	/** Whether the archive has a plain copy of all that lies in a folder. */
-	private static boolean isWhole(String folder, JsonNode manifest) {
-		return mountsIn(folder, manifest).noneMatch((mount) -> mount.has("reason") || mount.has("database"))
-				&& manifest.path("leftOut")
-					.findValuesAsString("path")
-					.stream()
-					.noneMatch((path) -> UnixPaths.isIn(path, List.of(folder)));
+	private static boolean isWhole(String folder, BackupManifest manifest) {
+		return mountsIn(folder, manifest).allMatch((mount) -> mount.reason().isEmpty() && !mount.hasDatabase())
+				&& manifest.leftOut().stream().noneMatch((path) -> UnixPaths.isIn(path, List.of(folder)));
 	}
 
-	private static Stream<JsonNode> mountsIn(String folder, JsonNode manifest) {
-		return manifest.path("mounts")
-			.valueStream()
-			.filter((mount) -> UnixPaths.isIn(CliJson.text(mount, "source"), List.of(folder))
-					|| UnixPaths.isIn(CliJson.text(mount, "copy"), List.of("folders" + folder)));
+	private static Stream<SavedMount> mountsIn(String folder, BackupManifest manifest) {
+		return manifest.mounts()
+			.stream()
+			.filter((mount) -> UnixPaths.isIn(mount.source(), List.of(folder))
+					|| UnixPaths.isIn(mount.copy(), List.of("folders" + folder)));
 	}
 
 	String host() {

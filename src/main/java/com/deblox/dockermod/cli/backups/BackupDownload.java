@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -21,12 +23,10 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Fetches one archive from a node, and tells the cluster whether it is stored.
@@ -109,30 +109,30 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 			}
 		}
 		BackupTrailer.Parts parts = end.parts();
-		ObjectNode manifest = parts.manifest();
-		if (manifest == null || parts.note() != null) {
+		JsonNode json = parts.manifest();
+		if (json == null || parts.note() != null) {
 			CommandException failure = new CommandException(ExitStatus.NO_NODE,
 					"The backup of " + this.name + " broke off, so " + consequence
 							+ ((parts.note() != null) ? ". " + parts.note()
 									: ": repeat the command. The log of the node with the data can show the reason"));
 			throw (parts.note() != null) ? failure : reported(failure);
 		}
+		BackupManifest manifest = BackupInput.printable(json);
 		return new Archive(manifest, size, BackupInput.errorsOf(manifest));
 	}
 
-	static void warnOfDrift(JsonNode manifest, DockerModCommand command) {
-		CliJson.texts(manifest, BackupTrailer.DRIFT)
-			.forEach((drift) -> command.err().printNow("Warning: " + CliJson.text(manifest, "name") + ": " + drift));
+	static void warnOfDrift(BackupManifest manifest, DockerModCommand command) {
+		manifest.drift().forEach((drift) -> command.err().printNow("Warning: " + manifest.name() + ": " + drift));
 	}
 
 	private Archive confirmed(Archive archive) {
 		warnOfDrift(archive.manifest(), this.command);
-		for (JsonNode dump : archive.manifest().path(BackupTrailer.DUMPS)) {
-			if (!dump.path("copied").isEmpty()) {
+		for (SavedDump dump : archive.manifest().dumps()) {
+			if (!dump.copied().isEmpty()) {
 				this.command.err()
-					.printNow("Warning: A restore would load the dump of " + CliJson.text(dump, "container")
-							+ " on top of the files of " + String.join(", ", CliJson.texts(dump, "copied"))
-							+ ": set the label " + Labels.DUMP_REPLACES + " to the database's path, or to none.");
+					.printNow("Warning: A restore would load the dump of " + dump.container()
+							+ " on top of the files of " + String.join(", ", dump.copied()) + ": set the label "
+							+ Labels.DUMP_REPLACES + " to the database's path, or to none.");
 			}
 		}
 		if (archive.errors().isEmpty()) {
@@ -175,7 +175,7 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 	 *
 	 * @param errors the data that it lacks
 	 */
-	record Archive(JsonNode manifest, long size, List<String> errors) {
+	record Archive(BackupManifest manifest, long size, List<String> errors) {
 	}
 
 }

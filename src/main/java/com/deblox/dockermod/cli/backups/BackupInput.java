@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -85,9 +85,9 @@ final class BackupInput extends FilterInputStream {
 	}
 
 	/** Returns the data that a backup lacks, according to its manifest. */
-	static List<String> errorsOf(JsonNode manifest) {
-		List<String> errors = new ArrayList<>(CliJson.texts(manifest, "errors"));
-		if (BackupTrailer.mayLackFiles(manifest)) {
+	static List<String> errorsOf(BackupManifest manifest) {
+		List<String> errors = new ArrayList<>(manifest.errors());
+		if (manifest.mayLackFiles()) {
 			errors
 				.add("An older version of DockerMod made this backup, which leaves small new files with names such as "
 						+ "*.gpg, *.age and *.gz out of folders: upgrade the nodes, and repeat the backup.");
@@ -95,10 +95,16 @@ final class BackupInput extends FilterInputStream {
 		return errors;
 	}
 
+	/** Reads a manifest for a terminal. The preview of a backup has the same fields. */
+	static BackupManifest printable(JsonNode manifest) {
+		return BackupManifest.of(CliJson.printableCopy(manifest));
+	}
+
 	/** Reads a backup to its end. */
-	static JsonNode manifestOf(CheckedBackup archive) throws IOException {
-		JsonNode manifest = archive.readManifest();
-		if (manifest == null || !BackupTrailer.hasKnownFormat(manifest)) {
+	static BackupManifest manifestOf(CheckedBackup archive) throws IOException {
+		JsonNode json = archive.readManifest();
+		BackupManifest manifest = (json != null) ? printable(json) : BackupManifest.empty();
+		if (!manifest.hasKnownFormat()) {
 			throw new CommandException(ExitStatus.FAILED, "The archive does not end with the manifest of a backup: "
 					+ "name a whole backup of this version of DockerMod, as a tar without compression");
 		}

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -44,7 +45,7 @@ final class BackupSeries {
 	/** The volumes in the complete archives so far, each after its host. */
 	private final Set<String> saved = new HashSet<>();
 
-	private final Map<ArchiveSubject, String> results = new LinkedHashMap<>();
+	private final Map<BackupSubject, String> results = new LinkedHashMap<>();
 
 	private final Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 
@@ -59,7 +60,7 @@ final class BackupSeries {
 		JsonNode list = this.command.node()
 			.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
 					"cannot list what to back up: upgrade it first");
-		for (ArchiveSubject subject : ArchiveSubject.allOf(list.path("subjects"))) {
+		for (BackupSubject subject : BackupSubject.allOf(CliJson.printableCopy(list.path("subjects")))) {
 			// the backup of a volume has all volumes of its containers
 			if (!this.saved.contains(subject.from() + "/" + subject.name()) || !subject.kind().equals("volume")) {
 				this.results.put(subject, save(subject, dryRun));
@@ -68,8 +69,8 @@ final class BackupSeries {
 		List<String> errors = CliJson.texts(list, "errors");
 		errors.forEach((error) -> this.command.err().printNow("Error: " + error));
 		this.table.print(this.command.out());
-		List<ArchiveSubject> all = List.copyOf(this.results.keySet());
-		List<ArchiveSubject> lacking = all.stream().filter((one) -> !COMPLETE.equals(this.results.get(one))).toList();
+		List<BackupSubject> all = List.copyOf(this.results.keySet());
+		List<BackupSubject> lacking = all.stream().filter((one) -> !COMPLETE.equals(this.results.get(one))).toList();
 		this.command.out()
 			.printNow((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
 					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
@@ -78,8 +79,8 @@ final class BackupSeries {
 				lacking, errors);
 	}
 
-	private String save(ArchiveSubject subject, boolean dryRun) {
-		String name = subject.title();
+	private String save(BackupSubject subject, boolean dryRun) {
+		String name = subject.fullName();
 		String file = this.destination.fileOf(subject);
 		try {
 			BackupDownload.Archive archive = dryRun ? preview(subject.toOrder())
@@ -88,9 +89,7 @@ final class BackupSeries {
 			archive.errors().forEach((error) -> this.command.err().printNow("Error: " + name + ": " + error));
 			String result = archive.errors().isEmpty() ? COMPLETE : "incomplete";
 			if (archive.errors().isEmpty()) {
-				archive.manifest()
-					.path("volumes")
-					.forEach((volume) -> this.saved.add(subject.from() + "/" + CliJson.text(volume, "Name")));
+				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
 			}
 			this.table.row(subject.kind(), name, result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()),
 					file);
@@ -106,7 +105,7 @@ final class BackupSeries {
 	private BackupDownload.Archive preview(JsonNode order) {
 		JsonNode preview = new DryRun(this.command).preview(request(DockerPath.of("cluster", "backups", "preview")),
 				order);
-		return new BackupDownload.Archive(preview, 0, CliJson.texts(preview, "errors"));
+		return new BackupDownload.Archive(BackupInput.printable(preview), 0, CliJson.texts(preview, "errors"));
 	}
 
 	private DockerPath request(DockerPath path) {
@@ -116,9 +115,9 @@ final class BackupSeries {
 	/** Where the archives go. */
 	interface Destination {
 
-		String fileOf(ArchiveSubject subject);
+		String fileOf(BackupSubject subject);
 
-		BackupDownload.Archive store(ArchiveSubject subject, BackupDownload download, String file);
+		BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file);
 
 	}
 
@@ -128,7 +127,7 @@ final class BackupSeries {
 	 * @param lacking the subjects without a complete backup
 	 * @param errors why the list of subjects can lack some
 	 */
-	record Result(int status, List<ArchiveSubject> subjects, List<ArchiveSubject> lacking, List<String> errors) {
+	record Result(int status, List<BackupSubject> subjects, List<BackupSubject> lacking, List<String> errors) {
 	}
 
 	/** The folder of {@code dockermod backup --all}. */
@@ -148,7 +147,7 @@ final class BackupSeries {
 
 		/** Two subjects can have names that differ only where a file's name cannot. */
 		@Override
-		public String fileOf(ArchiveSubject subject) {
+		public String fileOf(BackupSubject subject) {
 			String name = Stream
 				.of(subject.isProject() ? "" : subject.kind(), subject.name(), subject.owner(), subject.from())
 				.filter((part) -> !part.isEmpty())
@@ -160,7 +159,7 @@ final class BackupSeries {
 		}
 
 		@Override
-		public BackupDownload.Archive store(ArchiveSubject subject, BackupDownload download, String file) {
+		public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
 			try {
 				Files.createDirectories(this.path);
 			}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -37,15 +38,15 @@ final class BackupTries {
 	boolean run(List<StoredBackup> backups) {
 		Table table = new Table("KIND", "NAME", "TRY");
 		for (StoredBackup backup : backups) {
-			ArchiveSubject subject = backup.subject();
+			BackupSubject subject = backup.subject();
 			Outcome outcome = outcomeOf(backup);
-			table.row(subject.kind(), subject.title(),
+			table.row(subject.kind(), subject.fullName(),
 					outcome.result() + (outcome.untried().isEmpty() ? "" : ". " + outcome.untried()));
-			step("The copy of " + subject.title() + " is not removed yet",
+			step("The copy of " + subject.fullName() + " is not removed yet",
 					() -> this.routes.ask("DELETE", NightlyRoutes.path("copy"), null));
-			step("The repository lacks the result of the try of " + subject.title(),
+			step("The repository lacks the result of the try of " + subject.fullName(),
 					() -> this.repository.noteTry(backup, outcome.result()));
-			step("The cluster lacks the result of the try of " + subject.title(),
+			step("The cluster lacks the result of the try of " + subject.fullName(),
 					() -> this.routes.reportRestore(subject, outcome.result().equals(StoredBackup.WORKED),
 							outcome.error(), outcome.untried()));
 		}
@@ -72,7 +73,7 @@ final class BackupTries {
 			return attempt(backup);
 		}
 		catch (CommandException ex) {
-			fail("The try of " + backup.subject().title() + " has failed", ex);
+			fail("The try of " + backup.subject().fullName() + " has failed", ex);
 			return new Outcome(StoredBackup.FAILED, ex.getMessage(), "");
 		}
 	}

@@ -60,7 +60,7 @@ public final class BackupsCommand implements Callable<Integer> {
 		new Repository(settings(), this.parent).backups()
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
-			.forEach((one) -> listing.row(one.subject().kind(), one.subject().title(),
+			.forEach((one) -> listing.row(one.subject().kind(), one.subject().fullName(),
 					one.contents().host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"),
 					one.tried().isEmpty() ? Listing.NONE : one.tried(), TextFormat.memory(one.size()), one.shortId()));
 		listing.print(this.parent.out());

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -41,11 +42,11 @@ public record ClusterBackup(JsonNode json) {
 	 * @param folder has the settings of this host
 	 * @param subjects what a restore brings back
 	 */
-	static ClusterBackup collect(DockerModCommand command, Path folder, Collection<ArchiveSubject> subjects)
+	static ClusterBackup collect(DockerModCommand command, Path folder, Collection<BackupSubject> subjects)
 			throws IOException {
 		ObjectNode json = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
 		json.set("state", new NightlyRoutes(command).ask("POST", NightlyRoutes.path("export"), null));
-		subjects.stream().map(ArchiveSubject::toJson).forEach(json.putArray("subjects")::add);
+		subjects.stream().map(BackupSubject::toJson).forEach(json.putArray("subjects")::add);
 		ingressHostsOf(command).forEach(json.putArray("ingressHosts")::add);
 		command.node()
 			.get(DockerPath.of("cluster", "nodes"))
@@ -131,8 +132,8 @@ public record ClusterBackup(JsonNode json) {
 		}
 	}
 
-	List<ArchiveSubject> subjects() {
-		return ArchiveSubject.allOf(this.json.path("subjects"));
+	List<BackupSubject> subjects() {
+		return BackupSubject.allOf(CliJson.printableCopy(this.json.path("subjects")));
 	}
 
 	/**
@@ -140,13 +141,13 @@ public record ClusterBackup(JsonNode json) {
 	 * The nodes themselves miss only projects.
 	 * @param present what the cluster has now, on whichever host
 	 */
-	Stream<ArchiveSubject> lostWithHosts(ClusterBackup later, List<ArchiveSubject> present) {
+	Stream<BackupSubject> lostWithHosts(ClusterBackup later, List<BackupSubject> present) {
 		return subjects().stream()
 			.filter((one) -> !one.isProject() && hosts().contains(one.from()) && !later.hosts().contains(one.from()))
 			.filter((one) -> countNamesakes(one, present) < countNamesakes(one, subjects()));
 	}
 
-	private static long countNamesakes(ArchiveSubject subject, List<ArchiveSubject> all) {
+	private static long countNamesakes(BackupSubject subject, List<BackupSubject> all) {
 		return all.stream()
 			.filter((one) -> one.kind().equals(subject.kind()) && one.name().equals(subject.name()))
 			.count();

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
@@ -107,16 +108,17 @@ public final class ClusterRestore {
 		List<String> errors = CliJson
 			.texts(this.routes.ask("POST", NightlyRoutes.path("import"), cluster().json().path("state")), "errors");
 		note(this.plan.snapshot(), errors.isEmpty() ? Result.RESTORED : Result.INCOMPLETE, String.join(". ", errors));
-		List<ArchiveSubject> restored = ArchiveSubject.allOf(this.routes.show().path("restored"));
-		List<ArchiveSubject> awaited = this.routes.awaited();
-		List<ArchiveSubject> present = present();
+		List<BackupSubject> restored = BackupSubject.allOf(CliJson.printableCopy(this.routes.show().path("restored")));
+		List<BackupSubject> awaited = this.routes.awaited();
+		List<BackupSubject> present = present();
 		this.routes.reportAwaited(this.plan.end(),
 				Stream.concat(this.plan.backups().stream().map(StoredBackup::subject), this.plan.missing().stream())
 					.filter((one) -> !restored.contains(one) && (awaited.contains(one) || !present.contains(one))));
 	}
 
-	private List<ArchiveSubject> present() {
-		return ArchiveSubject.allOf(this.routes.ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects"));
+	private List<BackupSubject> present() {
+		return BackupSubject.allOf(CliJson
+			.printableCopy(this.routes.ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects")));
 	}
 
 	/**
@@ -161,7 +163,7 @@ public final class ClusterRestore {
 	private void restoreNetworks() {
 		Set<String> existing = ClusterBackup.networksOf(this.command).keySet();
 		for (JsonNode network : cluster().json().path("networks")) {
-			ArchiveSubject subject = new ArchiveSubject("network", CliJson.text(network, "Name"), "", "");
+			BackupSubject subject = new BackupSubject("network", CliJson.text(network, "Name"), "", "");
 			try {
 				if (!existing.contains(subject.name())) {
 					this.command.node().exchange("POST", DockerPath.of("networks", "create"), network);
@@ -184,7 +186,7 @@ public final class ClusterRestore {
 		if (!wanted.isEmpty()) {
 			String[] words = Stream.concat(Stream.of("ingress", "add"), wanted.stream()).toArray(String[]::new);
 			boolean serves = this.command.commandLine(words).execute(words) == ExitStatus.SUCCESS;
-			this.table.put(new ArchiveSubject("cluster", "ingress", "", ""),
+			this.table.put(new BackupSubject("cluster", "ingress", "", ""),
 					new Row(this.plan.snapshot().shownTime(), String.join(",", wanted),
 							serves ? Result.RESTORED : Result.INCOMPLETE,
 							serves ? "Point the DNS records of your domains at " + String.join(", ", wanted)
@@ -194,17 +196,17 @@ public final class ClusterRestore {
 
 	/** Returns the backups to restore, and notes why the others are not among them. */
 	private List<StoredBackup> pending() {
-		List<ArchiveSubject> restored = ArchiveSubject.allOf(this.routes.show().path("restored"));
-		List<ArchiveSubject> present = present();
+		List<BackupSubject> restored = BackupSubject.allOf(CliJson.printableCopy(this.routes.show().path("restored")));
+		List<BackupSubject> present = present();
 		List<StoredBackup> pending = new ArrayList<>();
 		for (StoredBackup backup : this.plan.backups()) {
-			ArchiveSubject subject = backup.subject();
+			BackupSubject subject = backup.subject();
 			// each host can have its own volume or project of one name
 			boolean isAnywhere = subject.from().isEmpty() || subject.kind().equals("container");
 			boolean exists = present.stream()
 				.filter((one) -> isAnywhere || one.from().equals(this.hosts.get(subject.from())))
 				.anyMatch((one) -> subject
-					.equals(new ArchiveSubject(one.kind(), one.name(), one.owner(), subject.from())));
+					.equals(new BackupSubject(one.kind(), one.name(), one.owner(), subject.from())));
 			if (exists && restored.contains(subject)) {
 				note(backup, Result.EARLIER, "");
 			}
@@ -243,7 +245,7 @@ public final class ClusterRestore {
 		}
 		String host = this.hosts.get(contents.host());
 		this.command.out()
-			.printNow(host + " gets the " + backup.subject().kind() + " " + backup.subject().title() + " ("
+			.printNow(host + " gets the " + backup.subject().kind() + " " + backup.subject().fullName() + " ("
 					+ TextFormat.memory(backup.size()) + ") …");
 		DockerPath path = NightlyRoutes.path("restore")
 			.with("node", host)

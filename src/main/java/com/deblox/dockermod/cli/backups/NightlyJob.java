@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -93,11 +94,11 @@ final class NightlyJob implements BackupSeries.Destination {
 		this.errors.addAll(series.errors());
 		if (!series.lacking().isEmpty()) {
 			this.errors.add("No complete backup was made of "
-					+ series.lacking().stream().map(ArchiveSubject::title).collect(Collectors.joining(", ")));
+					+ series.lacking().stream().map(BackupSubject::fullName).collect(Collectors.joining(", ")));
 		}
-		List<ArchiveSubject> awaited = this.routes.awaited();
+		List<BackupSubject> awaited = this.routes.awaited();
 		awaited.forEach((one) -> fail(
-				one.title() + " has not come back with the cluster: repeat 'dockermod cluster restore', and add "
+				one.fullName() + " has not come back with the cluster: repeat 'dockermod cluster restore', and add "
 						+ RecoveryPlan.skipOption(one) + " to give it up"));
 		// the try of a new, empty project of that name must not count as its restore
 		List<StoredBackup> complete = this.stored.stream()
@@ -121,8 +122,8 @@ final class NightlyJob implements BackupSeries.Destination {
 			.run(dryRun);
 	}
 
-	private void saveCluster(BackupSeries.Result series, List<ArchiveSubject> awaited, List<StoredBackup> before) {
-		Set<ArchiveSubject> subjects = new LinkedHashSet<>(series.subjects());
+	private void saveCluster(BackupSeries.Result series, List<BackupSubject> awaited, List<StoredBackup> before) {
+		Set<BackupSubject> subjects = new LinkedHashSet<>(series.subjects());
 		subjects.addAll(awaited);
 		ClusterBackup last = before.reversed()
 			.stream()
@@ -139,7 +140,7 @@ final class NightlyJob implements BackupSeries.Destination {
 			Stream.ofNullable(last)
 				.flatMap((one) -> one.lostWithHosts(now, series.subjects()))
 				.filter((one) -> !awaited.contains(one))
-				.forEach((one) -> fail("The " + one.kind() + " " + one.title()
+				.forEach((one) -> fail("The " + one.kind() + " " + one.fullName()
 						+ " has gone with its host: if you need it, run 'dockermod restore " + one.name()
 						+ " --at latest --folders'"));
 			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
@@ -181,12 +182,12 @@ final class NightlyJob implements BackupSeries.Destination {
 	}
 
 	@Override
-	public String fileOf(ArchiveSubject subject) {
+	public String fileOf(BackupSubject subject) {
 		return StoredBackup.fileOf(subject);
 	}
 
 	@Override
-	public BackupDownload.Archive store(ArchiveSubject subject, BackupDownload download, String file) {
+	public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
 		Upload upload = new Upload(this.repository, subject, this.cluster);
 		BackupDownload.Archive archive = download.to(upload);
 		this.stored.add(upload.stored());

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
@@ -62,19 +63,19 @@ record NightlyRoutes(DockerModCommand command) {
 		ask("POST", path("report"), JsonNodeFactory.instance.objectNode().put("error", error));
 	}
 
-	List<ArchiveSubject> awaited() {
-		return ArchiveSubject.allOf(show().at("/recovery/awaited"));
+	List<BackupSubject> awaited() {
+		return BackupSubject.allOf(CliJson.printableCopy(show().at("/recovery/awaited")));
 	}
 
 	/** Lets each night miss some subjects until they are restored. */
-	void reportAwaited(Instant at, Stream<ArchiveSubject> subjects) {
+	void reportAwaited(Instant at, Stream<BackupSubject> subjects) {
 		ObjectNode report = JsonNodeFactory.instance.objectNode();
-		subjects.map(ArchiveSubject::toJson)
+		subjects.map(BackupSubject::toJson)
 			.forEach(report.putObject("recovery").put("at", at.toString()).putArray("awaited")::add);
 		ask("POST", path("report"), report);
 	}
 
-	void reportRestore(ArchiveSubject subject, boolean worked, String error, String untried) {
+	void reportRestore(BackupSubject subject, boolean worked, String error, String untried) {
 		ask("POST", path("report"),
 				JsonNodeFactory.instance.objectNode()
 					.put("worked", worked)

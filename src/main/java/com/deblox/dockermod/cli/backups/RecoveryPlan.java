@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -27,10 +28,10 @@ import com.deblox.dockermod.cli.output.CliJson;
  * @param containers those that ran outside projects, and have no archive of their own
  */
 record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBackup> backups,
-		List<ArchiveSubject> missing, List<StoredBackup> leftOut, List<ArchiveSubject> containers) {
+		List<BackupSubject> missing, List<StoredBackup> leftOut, List<BackupSubject> containers) {
 
 	static RecoveryPlan of(Repository repository, String at, List<String> skipped, Clock clock) {
-		Map<ArchiveSubject, List<StoredBackup>> all = repository.backups()
+		Map<BackupSubject, List<StoredBackup>> all = repository.backups()
 			.stream()
 			.collect(Collectors.groupingBy(StoredBackup::subject, LinkedHashMap::new, Collectors.toList()));
 		StoredBackup snapshot = StoredBackup.choose(all.getOrDefault(StoredBackup.CLUSTER, List.of()), at, clock)
@@ -38,22 +39,22 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 					+ " has no backup of a cluster for --at " + at + ": 'dockermod backups' lists what it has"));
 		all.remove(StoredBackup.CLUSTER);
 		ClusterBackup cluster = ClusterBackup.read(repository, snapshot);
-		List<ArchiveSubject> existed = cluster.subjects();
-		List<ArchiveSubject> subjects = Stream.concat(existed.stream(), all.keySet().stream()).distinct().toList();
-		List<ArchiveSubject> containers = cluster.json()
+		List<BackupSubject> existed = cluster.subjects();
+		List<BackupSubject> subjects = Stream.concat(existed.stream(), all.keySet().stream()).distinct().toList();
+		List<BackupSubject> containers = cluster.json()
 			.path("containers")
 			.propertyNames()
 			.stream()
 			.filter((name) -> existed.stream()
 				.noneMatch((one) -> one.kind().equals("container") && one.name().equals(name)))
-			.map((name) -> new ArchiveSubject("container", name, "", ""))
+			.map((name) -> new BackupSubject("container", name, "", ""))
 			.toList();
-		List<ArchiveSubject> unwanted = skipped.stream()
+		List<BackupSubject> unwanted = skipped.stream()
 			.map((name) -> find(name, Stream.concat(subjects.stream(), containers.stream()).toList()))
 			.toList();
 		RecoveryPlan plan = new RecoveryPlan(snapshot, cluster, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
 				containers.stream().filter((one) -> !unwanted.contains(one)).toList());
-		for (ArchiveSubject subject : subjects) {
+		for (BackupSubject subject : subjects) {
 			boolean isWanted = !unwanted.contains(subject);
 			StoredBackup backup = StoredBackup
 				.choose(all.getOrDefault(subject, List.of()),
@@ -86,9 +87,9 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 	}
 
 	/** Finds the one subject that --skip means. That of a user needs its owner. */
-	static ArchiveSubject find(String name, List<ArchiveSubject> subjects) {
-		List<ArchiveSubject> similar = subjects.stream().filter((one) -> one.isCalled(name)).toList();
-		List<ArchiveSubject> named = similar.stream()
+	static BackupSubject find(String name, List<BackupSubject> subjects) {
+		List<BackupSubject> similar = subjects.stream().filter((one) -> one.isCalled(name)).toList();
+		List<BackupSubject> named = similar.stream()
 			.filter((one) -> one.owner().isEmpty() || !one.name().equals(name))
 			.toList();
 		if (named.size() != 1) {
@@ -99,8 +100,8 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 		return named.getFirst();
 	}
 
-	static String skipOption(ArchiveSubject subject) {
-		return "--skip '" + subject.kind() + " " + subject.title() + "'";
+	static String skipOption(BackupSubject subject) {
+		return "--skip '" + subject.kind() + " " + subject.fullName() + "'";
 	}
 
 	List<String> ingressHosts() {

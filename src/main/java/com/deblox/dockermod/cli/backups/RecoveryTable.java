@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.Table;
@@ -13,9 +14,9 @@ import com.deblox.dockermod.cli.output.Table;
  */
 final class RecoveryTable {
 
-	private final Map<ArchiveSubject, Row> rows = new LinkedHashMap<>();
+	private final Map<BackupSubject, Row> rows = new LinkedHashMap<>();
 
-	void put(ArchiveSubject subject, Row row) {
+	void put(BackupSubject subject, Row row) {
 		this.rows.put(subject, row);
 	}
 
@@ -33,10 +34,10 @@ final class RecoveryTable {
 	void print(DockerModCommand command) {
 		Table table = new Table("KIND", "NAME", "BACKUP", "NODE", "RESULT");
 		this.rows.forEach((subject, row) -> {
-			table.row(subject.kind(), subject.title(), row.time(), row.host(), row.result().text);
+			table.row(subject.kind(), subject.fullName(), row.time(), row.host(), row.result().text);
 			if (!row.message().isEmpty()) {
 				command.err()
-					.printNow((row.result().isFine() ? "Note: " : "Error: ") + subject.title() + ": "
+					.printNow((row.result().isFine() ? "Note: " : "Error: ") + subject.fullName() + ": "
 							+ row.message().strip());
 			}
 		});

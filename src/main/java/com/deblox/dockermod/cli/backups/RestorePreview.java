@@ -2,7 +2,9 @@ package com.deblox.dockermod.cli.backups;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.archive.SavedDump;
+import com.deblox.dockermod.base.archive.SavedVolume;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cli.CommandException;
@@ -27,13 +29,13 @@ record RestorePreview(DockerModCommand command, boolean withFolders, boolean sta
 	 * Answers as a newer node would.
 	 * @param node the node for the volumes, or {@code null} for the one that answers
 	 */
-	JsonNode of(JsonNode manifest, @Nullable String node) {
+	JsonNode of(BackupManifest manifest, @Nullable String node) {
 		DryRun dryRun = new DryRun(this.command);
 		dryRun.checkAdministration("restore a backup");
 		JsonNode state = dryRun.node((node != null) ? node
 				: CliJson.text(this.command.node().get(DockerPath.of("cluster", "me")), "dockerInstance"));
 		DryRun.checkUp(state, "it cannot restore anything");
-		if (this.starts && !manifest.has("project")) {
+		if (this.starts && !manifest.hasProject()) {
 			throw new CommandException(ExitStatus.FAILED,
 					"The archive names no compose files: restore it with --folders in place of --start, and run 'docker compose up -d'");
 		}
@@ -49,28 +51,29 @@ record RestorePreview(DockerModCommand command, boolean withFolders, boolean sta
 		return result;
 	}
 
-	private void addData(JsonNode manifest, ObjectNode result, ArrayNode warnings) {
+	private void addData(BackupManifest manifest, ObjectNode result, ArrayNode warnings) {
 		List<String> left = this.leave.stream().map(UnixPaths::clean).toList();
 		for (String value : left) {
-			if (!BackupTrailer.matches(manifest, value)) {
+			if (!manifest.matches(value)) {
 				throw new CommandException(ExitStatus.FAILED,
 						"--leave " + value + " matches nothing in the archive: correct it, or remove it");
 			}
 		}
-		List<String> volumes = manifest.path("volumes")
-			.valueStream()
-			.map((volume) -> CliJson.text(volume, "Name"))
+		List<String> volumes = manifest.volumes()
+			.stream()
+			.map(SavedVolume::name)
 			.filter((name) -> !left.contains(name))
 			.toList();
 		checkFree(volumes);
 		volumes.forEach(result.putArray("volumes")::add);
-		CliJson.texts(manifest, "folders")
+		manifest.folders()
 			.stream()
 			.filter((path) -> !UnixPaths.isIn(path, left))
 			.forEach(this.withFolders ? result.putArray("folders")::add
 					: (path) -> warnings.add("Without --folders, " + path + " would not be restored."));
-		manifest.path(BackupTrailer.DUMPS)
-			.findValuesAsString("container")
+		manifest.dumps()
+			.stream()
+			.map(SavedDump::container)
 			.forEach(this.starts ? result.putArray("loaded")::add
 					: (name) -> warnings.add("Without --start, " + name + " would not load its dump."));
 	}

@@ -34,8 +34,8 @@ final class RestoreSource {
 		if (this.chosen == null) {
 			this.chosen = choose(repository.backups(), file.toString(), at, environment.clock());
 			command.out()
-				.printNow("Reading the backup of " + this.chosen.subject().title() + " from " + this.chosen.shownTime()
-						+ ".");
+				.printNow("Reading the backup of " + this.chosen.subject().fullName() + " from "
+						+ this.chosen.shownTime() + ".");
 		}
 		return BackupInput.read(repository.open(this.chosen), reader);
 	}
@@ -61,7 +61,7 @@ final class RestoreSource {
 					"Several backups have the name " + name + ": choose "
 							+ found.stream()
 								.map((one) -> "--at " + one.shortId() + " for the " + one.subject().kind() + " "
-										+ one.subject().title())
+										+ one.subject().fullName())
 								.sorted()
 								.collect(Collectors.joining(", or "))
 							+ ". 'dockermod backups' lists the others");

@@ -23,7 +23,7 @@ record RestoreSurroundings(BackupContents own, List<BackupContents> earlier, Map
 			.filter((other) -> hostOf(other).equals(hostOf(this.own)))
 			.flatMap((other) -> this.own.findConflict(other)
 				.stream()
-				.map((what) -> other.backup().subject().title() + " has " + what + " on " + hostOf(other)
+				.map((what) -> other.backup().subject().fullName() + " has " + what + " on " + hostOf(other)
 						+ ", too: choose another node with --on " + this.own.host() + "=NODE, or add "
 						+ RecoveryPlan.skipOption(this.own.backup().subject())));
 		Stream<String> missing = this.own.neededVolumes()
@@ -54,7 +54,7 @@ record RestoreSurroundings(BackupContents own, List<BackupContents> earlier, Map
 				(other) -> this.own.sharedWith(other).forEach((data) -> origins.putIfAbsent(data, other.backup())));
 		return origins.entrySet()
 			.stream()
-			.map((one) -> one.getKey() + " comes from the backup of " + one.getValue().subject().title() + " from "
+			.map((one) -> one.getKey() + " comes from the backup of " + one.getValue().subject().fullName() + " from "
 					+ one.getValue().shownTime() + ".");
 	}
 

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -45,7 +46,7 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
 	static final String FAILED = "failed";
 
-	static final ArchiveSubject CLUSTER = new ArchiveSubject("cluster", "cluster", "", "");
+	static final BackupSubject CLUSTER = new BackupSubject("cluster", "cluster", "", "");
 
 	private static final Duration CLOCK_SKEW = Duration.ofMinutes(30);
 
@@ -56,7 +57,7 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 	}
 
 	/** Each file has its own history, so no two subjects may get the same name. */
-	static String fileOf(ArchiveSubject subject) {
+	static String fileOf(BackupSubject subject) {
 		return subject.equals(CLUSTER) ? "cluster.json"
 				: (subject.isProject() ? "" : subject.kind() + "=") + encode(subject.name())
 						+ (subject.owner().isEmpty() ? "" : "~" + encode(subject.owner()))
@@ -82,8 +83,8 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return values(name).stream().findFirst().orElse("");
 	}
 
-	ArchiveSubject subject() {
-		return new ArchiveSubject(value("kind"), value("name"), value("owner"), value("from"));
+	BackupSubject subject() {
+		return new BackupSubject(value("kind"), value("name"), value("owner"), value("from"));
 	}
 
 	BackupContents contents() {
@@ -145,7 +146,7 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 			.max(Comparator.comparing(StoredBackup::time));
 		chosen.filter((one) -> at.equals("latest") && one.time().isAfter(clock.instant().plus(CLOCK_SKEW)))
 			.ifPresent((one) -> {
-				throw new CommandException(ExitStatus.FAILED, "The last backup of " + one.subject().title()
+				throw new CommandException(ExitStatus.FAILED, "The last backup of " + one.subject().fullName()
 						+ " has the time " + one.shownTime()
 						+ ", which lies in the future: correct this host's clock, or take the last backup up to now with --at now");
 			});

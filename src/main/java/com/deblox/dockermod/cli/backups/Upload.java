@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ final class Upload implements BackupDownload.Store {
 
 	private final Repository repository;
 
-	private final ArchiveSubject subject;
+	private final BackupSubject subject;
 
 	private final String cluster;
 
@@ -34,7 +36,7 @@ final class Upload implements BackupDownload.Store {
 
 	private @Nullable StoredBackup stored;
 
-	Upload(Repository repository, ArchiveSubject subject, String cluster) {
+	Upload(Repository repository, BackupSubject subject, String cluster) {
 		this.repository = repository;
 		this.subject = subject;
 		this.cluster = cluster;
@@ -82,10 +84,10 @@ final class Upload implements BackupDownload.Store {
 
 	@Override
 	public void commit(BackupDownload.Archive archive) throws IOException {
-		JsonNode manifest = archive.manifest();
+		BackupManifest manifest = archive.manifest();
 		List<String> tags = new ArrayList<>(BackupContents.tagsOf(manifest));
 		tags.add(archive.errors().isEmpty() ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE);
-		if (this.subject.isProject() && manifest.has("project")) {
+		if (this.subject.isProject() && manifest.hasProject()) {
 			tags.add(StoredBackup.STARTS);
 		}
 		commit(tags);

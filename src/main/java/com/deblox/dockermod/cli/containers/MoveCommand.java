@@ -150,7 +150,7 @@ public final class MoveCommand implements Callable<Integer> {
 		}
 		if (this.dryRun || !this.json) {
 			JsonNode preview = this.parent.node().exchange("POST", MOVES.with("preview", true), order, PLANNING_TIME);
-			this.subject.reportNamesake(preview, this.parent);
+			this.subject.reportNamesake(text(preview, "kind"), text(preview, "name"), this.parent);
 			if (this.json) {
 				this.parent.out().printNow(preview.toString());
 			}
@@ -167,7 +167,7 @@ public final class MoveCommand implements Callable<Integer> {
 		}
 		JsonNode status = start(order);
 		if (this.json) {
-			this.subject.reportNamesake(status, this.parent);
+			this.subject.reportNamesake(text(status, "kind"), text(status, "name"), this.parent);
 		}
 		String moved = text(status, "name");
 		tell((this.detach ? "The move has begun. 'dockermod move --follow " + moved + "' shows it, and "

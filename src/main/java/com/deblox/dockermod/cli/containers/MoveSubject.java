@@ -7,10 +7,8 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.help.CompletionScript;
-import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -66,11 +64,10 @@ public final class MoveSubject {
 
 	/**
 	 * Tells the user if the node took a project for a name that a container has, too.
-	 * @param result a response or a manifest, with the kind and the name of its subject
 	 */
-	public void reportNamesake(JsonNode result, DockerModCommand command) {
-		if (!this.project && CliJson.text(result, "kind").equals("project")) {
-			new ProjectNames(command).reportContainerBeside(CliJson.text(result, "name"));
+	public void reportNamesake(String kind, String name, DockerModCommand command) {
+		if (!this.project && kind.equals("project")) {
+			new ProjectNames(command).reportContainerBeside(name);
 		}
 	}
 

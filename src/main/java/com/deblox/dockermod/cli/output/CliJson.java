@@ -103,6 +103,19 @@ public final class CliJson {
 		return text.replaceAll("[\\p{Cc}&&[^\\n\\t]]", "?");
 	}
 
+	/** Replaces the control characters in all texts, for a typed view of the JSON. */
+	public static JsonNode printableCopy(JsonNode json) {
+		if (json.isObject()) {
+			ObjectNode copy = NODES.objectNode();
+			json.forEachEntry((name, value) -> copy.set(name, printableCopy(value)));
+			return copy;
+		}
+		if (json.isArray()) {
+			return NODES.arrayNode().addAll(json.valueStream().map(CliJson::printableCopy).toList());
+		}
+		return json.isString() ? NODES.stringNode(printable(json)) : json;
+	}
+
 	public static String pretty(JsonNode json) {
 		return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(json);
 	}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;

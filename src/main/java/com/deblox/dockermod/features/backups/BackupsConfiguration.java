@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.time.Clock;
 import java.time.Duration;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
@@ -23,7 +24,6 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.placement.HostSuccessors;
 import com.deblox.dockermod.features.backups.BackupRecord;
 import com.deblox.dockermod.features.backups.BackupRecords;
-import com.deblox.dockermod.features.backups.BackupSubject;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
 

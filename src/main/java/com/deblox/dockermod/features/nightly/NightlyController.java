@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.storage.ClusterState;
-import com.deblox.dockermod.features.backups.BackupSubject;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.JsonBodies;
 import com.deblox.dockermod.server.rest.ObservedRequests;
@@ -92,7 +92,7 @@ class NightlyController {
 		String error = report.path("error").asString("");
 		if (report.has("recovery")) {
 			this.nightly.await(report.at("/recovery/at").asString(""),
-					report.at("/recovery/awaited").valueStream().map(NightlyController::subjectOf).toList());
+					BackupSubject.allOf(report.at("/recovery/awaited")));
 		}
 		else if (subject.isMissingNode()) {
 			this.nightly.ended(error);
@@ -101,14 +101,9 @@ class NightlyController {
 			throw BadRequests.badRequest("The field \"restore\" has no name: send a subject of GET /cluster/backups");
 		}
 		else {
-			this.nightly.restored(subjectOf(subject), report.path("worked").asBoolean(false), error,
+			this.nightly.restored(BackupSubject.of(subject), report.path("worked").asBoolean(false), error,
 					report.path("untried").asString(""));
 		}
-	}
-
-	private static BackupSubject subjectOf(JsonNode json) {
-		return new BackupSubject(json.path("kind").asString(""), json.path("name").asString(""),
-				json.path("owner").asString(""), json.path("from").asString(""));
 	}
 
 	@PostMapping("/cluster/backups/successors")

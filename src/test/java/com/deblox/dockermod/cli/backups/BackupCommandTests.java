@@ -184,6 +184,12 @@ class BackupCommandTests {
 	}
 
 	@Test
+	void manifestCannotMoveTheCursor() {
+		this.node.json("/cluster/backups", entry("manifest.json", "{\"errors\": [\"a\\u001b[2J\"]}") + END);
+		assertThat(backup().err()).isEqualTo("Warning: a?[2J\n");
+	}
+
+	@Test
 	void backupOfAProjectNamesAContainerWithItsName() {
 		this.node
 			.json("/cluster/backups",

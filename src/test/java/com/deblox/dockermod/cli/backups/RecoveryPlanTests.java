@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.Test;
 
@@ -55,22 +57,23 @@ class RecoveryPlanTests {
 					{"hosts": ["a", "b"], "subjects": [{"kind": "volume", "name": "removed", "from": "a"},
 					{"kind": "volume", "name": "lost", "from": "b"}, {"kind": "volume", "name": "moved", "from": "b"}]}"""));
 		assertThat(before.lostWithHosts(new ClusterBackup(CliJson.read("{\"hosts\": [\"a\"]}")),
-				List.of(new ArchiveSubject("volume", "moved", "", "a"))))
-			.extracting(ArchiveSubject::name)
+				List.of(new BackupSubject("volume", "moved", "", "a"))))
+			.extracting(BackupSubject::name)
 			.containsExactly("lost");
 	}
 
 	private static StoredBackup backup(String manifest, int size) {
-		List<String> tags = new ArrayList<>(BackupContents.tagsOf(CliJson.read(manifest.replace('\'', '"'))));
+		List<String> tags = new ArrayList<>(
+				BackupContents.tagsOf(BackupManifest.of(CliJson.read(manifest.replace('\'', '"')))));
 		tags.addAll(List.of(StoredBackup.STARTS, StoredBackup.tag("size", size)));
 		return new StoredBackup("", Instant.EPOCH, "", tags);
 	}
 
 	@Test
 	void skipMeansExactlyOneSubject() {
-		ArchiveSubject shop = new ArchiveSubject("project", "shop", "", "");
-		ArchiveSubject ofAnn = new ArchiveSubject("project", "shop", "ann", "");
-		ArchiveSubject volume = new ArchiveSubject("volume", "shop", "", "a");
+		BackupSubject shop = new BackupSubject("project", "shop", "", "");
+		BackupSubject ofAnn = new BackupSubject("project", "shop", "ann", "");
+		BackupSubject volume = new BackupSubject("volume", "shop", "", "a");
 		assertThat(RecoveryPlan.find("shop", List.of(ofAnn, shop))).isEqualTo(shop);
 		assertThat(RecoveryPlan.find("ann/shop", List.of(ofAnn, shop))).isEqualTo(ofAnn);
 		assertThat(RecoveryPlan.find("project shop", List.of(ofAnn, shop, volume))).isEqualTo(shop);

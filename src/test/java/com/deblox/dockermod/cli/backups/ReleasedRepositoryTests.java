@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
@@ -29,7 +30,7 @@ class ReleasedRepositoryTests {
 	void tagsOfSnapshotsKeepTheirMeaning() throws IOException {
 		assertThat(Released.samples("restic-snapshot")).isNotEmpty().allSatisfy((sample) -> {
 			StoredBackup backup = StoredBackup.of(CliJson.read(sample.written()));
-			assertThat(backup.subject()).isEqualTo(new ArchiveSubject("project", "shop", "@dev", "node1"));
+			assertThat(backup.subject()).isEqualTo(new BackupSubject("project", "shop", "@dev", "node1"));
 			assertThat(backup.tried()).isEqualTo(StoredBackup.WORKED);
 			assertThat(backup.contents().sharedWith(backup.contents())).containsExactly("share.copy", "shop_data",
 					"/srv/shop");
@@ -59,7 +60,7 @@ class ReleasedRepositoryTests {
 			RecoveryPlan plan = RecoveryPlan.of(repository, "latest", List.of(), clockOn(9));
 			assertThat(plan.backups()).containsExactly(later, shop);
 			assertThat(plan.leftOut()).containsExactly(removed);
-			assertThat(plan.missing()).extracting(ArchiveSubject::title).containsExactly("ann/blog");
+			assertThat(plan.missing()).extracting(BackupSubject::fullName).containsExactly("ann/blog");
 			assertThat(plan.cluster().secrets()).containsExactly("the-secret");
 			assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of()))
 				.isEqualTo(Map.of("a", "x", "b", "y", "c", "y"));
@@ -67,7 +68,7 @@ class ReleasedRepositoryTests {
 				.isEqualTo(Map.of("a", "x", "b", "b", "c", "x"));
 			assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of("a", "y", "b", "gone")))
 				.isEqualTo(Map.of("a", "y", "b", "x", "c", "x"));
-			assertThat(plan.containers()).extracting(ArchiveSubject::name).containsExactly("lone");
+			assertThat(plan.containers()).extracting(BackupSubject::name).containsExactly("lone");
 			for (String at : List.of(cluster.shownTime(), cluster.shortId())) {
 				assertThat(RecoveryPlan.of(repository, at, List.of(), clockOn(9)).backups()).containsExactly(shop);
 			}

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.features.backups.BackupRecord;
 import com.deblox.dockermod.features.backups.BackupRecords;
-import com.deblox.dockermod.features.backups.BackupSubject;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Test;
