@@ -10,6 +10,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.core.tokens.TokenNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +33,11 @@ public record DryRun(DockerModCommand command) {
 
 	/** Asks the node for a preview, which makes the checks of the real request. */
 	public JsonNode preview(DockerPath path, @Nullable JsonNode body) {
-		return this.command.node().exchangeIfKnown("POST", path, body, TIME, LACK);
+		return preview(this.command.node(), path, body);
+	}
+
+	public static JsonNode preview(NodeClient node, DockerPath path, @Nullable JsonNode body) {
+		return node.exchangeIfKnown("POST", path, body, TIME, LACK);
 	}
 
 	public static CommandException older(String node, @Nullable Exception cause) {

@@ -144,10 +144,8 @@ public final class BackupCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE,
 					"--all writes an archive for each project: name only a folder, as in 'dockermod backup --all -o /backups'");
 		}
-		return new BackupSeries(this.parent, this::withMode,
-				new BackupSeries.Folder(Path.of(this.output), this.parent.environment().clock()))
-			.run(this.dryRun)
-			.status();
+		BackupSeries.Folder folder = new BackupSeries.Folder(Path.of(this.output), this.parent.environment().clock());
+		return new BackupSeries(this.parent.node(), messages(), this::withMode, folder).run(this.dryRun).status();
 	}
 
 	private void backUp() {
@@ -193,7 +191,7 @@ public final class BackupCommand implements Callable<Integer> {
 			.forEach((left) -> out.printNow(CliJson.text(left, "dockerInstance") + " would leave out "
 					+ CliJson.text(left, "path") + ": " + CliJson.text(left, "reason") + "."));
 		MovePreview.printMounts(preview, out);
-		BackupDownload.warnOfDrift(BackupInput.printable(preview), this.parent);
+		BackupDownload.warnOfDrift(BackupInput.printable(preview), messages());
 		this.errors = CliJson.texts(preview, "errors");
 	}
 
@@ -204,10 +202,11 @@ public final class BackupCommand implements Callable<Integer> {
 	}
 
 	private void write() {
-		BackupDownload download = new BackupDownload(this.parent, withMode(DockerPath.of("cluster", "backups")),
-				this.subject.toOrder(this.name), this.name);
+		BackupDownload download = new BackupDownload(this.parent.node(), messages(),
+				withMode(DockerPath.of("cluster", "backups")), this.subject.toOrder(this.name), this.name);
 		Path path = this.output.equals("-") ? null : path();
-		BackupDownload.Archive archive = (path != null) ? download.toFile(path) : download.toStandardOutput();
+		BackupDownload.Archive archive = (path != null) ? download.toFile(path)
+				: download.toStandardOutput(this.parent.environment());
 		this.errors = archive.errors();
 		this.subject.reportNamesake(archive.manifest().kind(), archive.manifest().name(), this.parent);
 		if (path != null) {
@@ -227,6 +226,10 @@ public final class BackupCommand implements Callable<Integer> {
 					.printNow("It has a dump of " + dump.container() + (dump.replaces().isEmpty()
 							? ", and all its files." : " in place of " + String.join(", ", dump.replaces()) + ".")));
 		}
+	}
+
+	private BackupOutput messages() {
+		return new BackupOutput(this.parent.out(), this.parent.err());
 	}
 
 	private Path path() {

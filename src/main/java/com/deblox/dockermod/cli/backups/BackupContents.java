@@ -63,7 +63,7 @@ record BackupContents(StoredBackup backup) {
 	}
 
 	String host() {
-		return this.backup.value("host");
+		return this.backup.host();
 	}
 
 	/** Returns the random ids of the versions of its secrets. */

@@ -20,9 +20,9 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
  * @param order its body
  * @param name names the subject in messages
  */
-record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order, String name) {
+record BackupDownload(NodeClient node, BackupOutput output, DockerPath path, JsonNode order, String name) {
 
 	/** A node sends nothing while it searches a large sparse file for its data. */
 	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
@@ -78,9 +78,8 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 				+ TextFormat.reason(cause) + "): name another file with --output", cause);
 	}
 
-	Archive toStandardOutput() {
+	Archive toStandardOutput(CliEnvironment environment) {
 		try {
-			CliEnvironment environment = this.command.environment();
 			Archive archive = copyTo(environment.out(), environment.outputIdentity(), "the output is incomplete");
 			environment.out().flush();
 			return confirmed(archive);
@@ -100,9 +99,8 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 	private Archive copyTo(OutputStream out, @Nullable String identity, String consequence) throws IOException {
 		BackupTrailer end = new BackupTrailer();
 		long size = 0;
-		try (InputStream archive = this.command.node()
-			.download(this.path.with("output", identity), this.order, Map.of(BackupTrailer.CONFIRMS, "true"),
-					DryRun.TIME, IDLE_TIMEOUT)) {
+		try (InputStream archive = this.node.download(this.path.with("output", identity), this.order,
+				Map.of(BackupTrailer.CONFIRMS, "true"), DryRun.TIME, IDLE_TIMEOUT)) {
 			for (byte[] piece = end.readFrom(archive); piece.length > 0; piece = end.readFrom(archive)) {
 				out.write(piece);
 				size += piece.length;
@@ -121,18 +119,17 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 		return new Archive(manifest, size, BackupInput.errorsOf(manifest));
 	}
 
-	static void warnOfDrift(BackupManifest manifest, DockerModCommand command) {
-		manifest.drift().forEach((drift) -> command.err().printNow("Warning: " + manifest.name() + ": " + drift));
+	static void warnOfDrift(BackupManifest manifest, BackupOutput output) {
+		manifest.drift().forEach((drift) -> output.warning(manifest.name() + ": " + drift));
 	}
 
 	private Archive confirmed(Archive archive) {
-		warnOfDrift(archive.manifest(), this.command);
+		warnOfDrift(archive.manifest(), this.output);
 		for (SavedDump dump : archive.manifest().dumps()) {
 			if (!dump.copied().isEmpty()) {
-				this.command.err()
-					.printNow("Warning: A restore would load the dump of " + dump.container()
-							+ " on top of the files of " + String.join(", ", dump.copied()) + ": set the label "
-							+ Labels.DUMP_REPLACES + " to the database's path, or to none.");
+				this.output.warning("A restore would load the dump of " + dump.container() + " on top of the files of "
+						+ String.join(", ", dump.copied()) + ": set the label " + Labels.DUMP_REPLACES
+						+ " to the database's path, or to none.");
 			}
 		}
 		if (archive.errors().isEmpty()) {
@@ -148,15 +145,12 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 
 	private void report(@Nullable String error) {
 		try {
-			this.command.node()
-				.exchange("POST", DockerPath.of("cluster", "backups", "result").with("error", error), this.order);
+			this.node.exchange("POST", DockerPath.of("cluster", "backups", "result").with("error", error), this.order);
 		}
 		catch (CommandException ex) {
 			// an older node remembers no backups
 			if (error == null && !ex.mayBeUnknownRoute()) {
-				this.command.err()
-					.printNow("Warning: The archive is complete, but the cluster does not know of it. "
-							+ ex.getMessage());
+				this.output.warning("The archive is complete, but the cluster does not know of it. " + ex.getMessage());
 			}
 		}
 	}

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.Table;
@@ -36,7 +36,9 @@ final class BackupSeries {
 
 	private static final String FAILED = "failed";
 
-	private final DockerModCommand command;
+	private final NodeClient node;
+
+	private final BackupOutput output;
 
 	private final UnaryOperator<DockerPath> withMode;
 
@@ -49,17 +51,17 @@ final class BackupSeries {
 
 	private final Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 
-	BackupSeries(DockerModCommand command, UnaryOperator<DockerPath> withMode, Destination destination) {
-		this.command = command;
+	BackupSeries(NodeClient node, BackupOutput output, UnaryOperator<DockerPath> withMode, Destination destination) {
+		this.node = node;
+		this.output = output;
 		this.withMode = withMode;
 		this.destination = destination;
 	}
 
 	/** Ends with a table. */
 	Result run(boolean dryRun) {
-		JsonNode list = this.command.node()
-			.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
-					"cannot list what to back up: upgrade it first");
+		JsonNode list = this.node.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
+				"cannot list what to back up: upgrade it first");
 		for (BackupSubject subject : BackupSubject.allOf(CliJson.printableCopy(list.path("subjects")))) {
 			// the backup of a volume has all volumes of its containers
 			if (!this.saved.contains(subject.from() + "/" + subject.name()) || !subject.kind().equals("volume")) {
@@ -67,12 +69,12 @@ final class BackupSeries {
 			}
 		}
 		List<String> errors = CliJson.texts(list, "errors");
-		errors.forEach((error) -> this.command.err().printNow("Error: " + error));
-		this.table.print(this.command.out());
+		errors.forEach(this.output::error);
+		this.table.print(this.output.out());
 		List<BackupSubject> all = List.copyOf(this.results.keySet());
 		List<BackupSubject> lacking = all.stream().filter((one) -> !COMPLETE.equals(this.results.get(one))).toList();
-		this.command.out()
-			.printNow((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
+		this.output
+			.say((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
 					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
 		return new Result((errors.isEmpty() && lacking.isEmpty()) ? ExitStatus.SUCCESS
 				: this.results.values().stream().allMatch(FAILED::equals) ? ExitStatus.FAILED : ExitStatus.PARTIAL, all,
@@ -84,9 +86,9 @@ final class BackupSeries {
 		String file = this.destination.fileOf(subject);
 		try {
 			BackupDownload.Archive archive = dryRun ? preview(subject.toOrder())
-					: this.destination.store(subject, new BackupDownload(this.command,
+					: this.destination.store(subject, new BackupDownload(this.node, this.output,
 							request(DockerPath.of("cluster", "backups")), subject.toOrder(), name), file);
-			archive.errors().forEach((error) -> this.command.err().printNow("Error: " + name + ": " + error));
+			archive.errors().forEach((error) -> this.output.error(name + ": " + error));
 			String result = archive.errors().isEmpty() ? COMPLETE : "incomplete";
 			if (archive.errors().isEmpty()) {
 				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
@@ -96,15 +98,14 @@ final class BackupSeries {
 			return result;
 		}
 		catch (CommandException ex) {
-			this.command.err().printNow("Error: " + name + ": " + ex.getMessage());
+			this.output.error(name + ": " + ex.getMessage());
 			this.table.row(subject.kind(), name, FAILED, Listing.NONE, Listing.NONE);
 			return FAILED;
 		}
 	}
 
 	private BackupDownload.Archive preview(JsonNode order) {
-		JsonNode preview = new DryRun(this.command).preview(request(DockerPath.of("cluster", "backups", "preview")),
-				order);
+		JsonNode preview = DryRun.preview(this.node, request(DockerPath.of("cluster", "backups", "preview")), order);
 		return new BackupDownload.Archive(BackupInput.printable(preview), 0, CliJson.texts(preview, "errors"));
 	}
 

@@ -8,11 +8,8 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Table;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Reads backups back from the repository, and starts each project as an isolated copy,
@@ -20,18 +17,18 @@ import tools.jackson.databind.JsonNode;
  */
 final class BackupTries {
 
-	private final DockerModCommand command;
+	private final BackupOutput output;
 
 	private final Repository repository;
 
-	private final NightlyRoutes routes;
+	private final NightlyClient client;
 
 	private boolean haveWorked = true;
 
-	BackupTries(DockerModCommand command, Repository repository) {
-		this.command = command;
+	BackupTries(NightlyClient client, Repository repository, BackupOutput output) {
+		this.output = output;
 		this.repository = repository;
-		this.routes = new NightlyRoutes(command);
+		this.client = client;
 	}
 
 	/** Ends with a table, and returns whether nothing has failed. */
@@ -42,15 +39,14 @@ final class BackupTries {
 			Outcome outcome = outcomeOf(backup);
 			table.row(subject.kind(), subject.fullName(),
 					outcome.result() + (outcome.untried().isEmpty() ? "" : ". " + outcome.untried()));
-			step("The copy of " + subject.fullName() + " is not removed yet",
-					() -> this.routes.ask("DELETE", NightlyRoutes.path("copy"), null));
+			step("The copy of " + subject.fullName() + " is not removed yet", this.client::removeCopies);
 			step("The repository lacks the result of the try of " + subject.fullName(),
 					() -> this.repository.noteTry(backup, outcome.result()));
 			step("The cluster lacks the result of the try of " + subject.fullName(),
-					() -> this.routes.reportRestore(subject, outcome.result().equals(StoredBackup.WORKED),
+					() -> this.client.reportRestore(subject, outcome.result().equals(StoredBackup.WORKED),
 							outcome.error(), outcome.untried()));
 		}
-		table.print(this.command.out());
+		table.print(this.output.out());
 		return this.haveWorked;
 	}
 
@@ -65,7 +61,7 @@ final class BackupTries {
 
 	private void fail(String consequence, CommandException cause) {
 		this.haveWorked = false;
-		this.command.err().printNow("Error: " + consequence + ". " + cause.getMessage());
+		this.output.error(consequence + ". " + cause.getMessage());
 	}
 
 	private Outcome outcomeOf(StoredBackup backup) {
@@ -84,24 +80,19 @@ final class BackupTries {
 		}
 
 		// the archive is unpacked before its images and dumps are loaded
-		Optional<String> host = this.routes.usableNodes()
+		Optional<String> host = this.client.objects()
+			.usableHosts()
 			.stream()
-			.filter((node) -> node.path("diskFree").asLong(Long.MAX_VALUE) - 2 * backup.size() > Repository
-				.reserveOf(node.path("diskTotal").asLong(0)))
-			.map((node) -> CliJson.text(node, "dockerInstance"))
-			.max(Comparator.comparing(backup.contents().host()::equals));
+			.filter((node) -> node.diskFree() - 2 * backup.size() > Repository.reserveOf(node.diskTotal()))
+			.map(ClusterObjects.Host::name)
+			.max(Comparator.comparing(backup.host()::equals));
 		if (host.isEmpty()) {
 			return verify(backup, "no host has room for a copy.");
 		}
-		JsonNode copy = this.routes.ask("POST",
-				NightlyRoutes.path("copy").with("owner", backup.subject().owner()).with("node", host.get()), null);
-		JsonNode result;
+		String copy = this.client.addCopy(backup.subject().owner(), host.get());
+		NightlyClient.Restored result;
 		try {
-			result = this.routes.restore(this.repository.open(backup),
-					NightlyRoutes.path("restore")
-						.with("node", host.get())
-						.with("as", CliJson.text(copy, "name"))
-						.with("skip", BackupTrailer.SKIP_AS_NEEDED));
+			result = this.client.restoreCopy(this.repository.open(backup), host.get(), copy);
 		}
 		catch (CommandException ex) {
 			if (ex.isUnsupported()) {
@@ -109,8 +100,8 @@ final class BackupTries {
 			}
 			throw ex;
 		}
-		List<String> warnings = CliJson.texts(result, "warnings");
-		if (!result.path("complete").asBoolean(false) || !result.path("started").asBoolean(false)) {
+		List<String> warnings = result.warnings();
+		if (!result.complete() || !result.started()) {
 			throw new CommandException(ExitStatus.FAILED,
 					"The copy does not run as the project did. " + String.join(" ", warnings));
 		}

@@ -10,7 +10,6 @@ import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.nodes.NodeService;
-import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -57,14 +56,18 @@ public final class BackupsCommand implements Callable<Integer> {
 	public Integer call() {
 		Listing listing = this.output.listing(false, "ID",
 				List.of("Kind", "Name", "Node", "Time", "Result", "Try", "Size", "ID"));
-		new Repository(settings(), this.parent).backups()
+		repository(settings()).backups()
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
 			.forEach((one) -> listing.row(one.subject().kind(), one.subject().fullName(),
-					one.contents().host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"),
+					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"),
 					one.tried().isEmpty() ? Listing.NONE : one.tried(), TextFormat.memory(one.size()), one.shortId()));
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;
+	}
+
+	private Repository repository(JobSettings settings) {
+		return new Repository(settings, this.parent.environment(), this.parent.err());
 	}
 
 	private JobSettings settings() {
@@ -77,8 +80,8 @@ public final class BackupsCommand implements Callable<Integer> {
 			@Option(names = "--password-file", paramLabel = "FILE",
 					description = PASSWORD_HELP) @Nullable Path passwordFile,
 			@Mixin JobOptions options) {
-		NightlyRoutes routes = new NightlyRoutes(this.parent);
-		String cluster = CliJson.text(routes.show(), "cluster");
+		NightlyClient client = new NightlyClient(this.parent::node);
+		String cluster = client.clusterId();
 		DryRun.checkCreatable(this.directory);
 		JobSettings settings = options
 			.addTo(JobSettings.at(location, passwordFile, this.directory, this.parent.environment())
@@ -89,10 +92,10 @@ public final class BackupsCommand implements Callable<Integer> {
 					+ settings.file() + ".");
 		}
 		settings = create(settings);
-		Repository repository = new Repository(settings, this.parent);
+		Repository repository = repository(settings);
 		repository.checkBelongsTo(cluster, repository.snapshots());
 		settings.write();
-		routes.expect(true);
+		client.expect(true);
 		settings.localFolder()
 			.ifPresent((folder) -> this.parent.err()
 				.printNow(
@@ -108,7 +111,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	private JobSettings create(JobSettings given) {
 		JobSettings settings = given.hasPassword() ? given : given.with(JobSettings.PASSWORD, UUID.randomUUID());
 		try {
-			new Repository(settings, this.parent).run("init");
+			repository(settings).run("init");
 		}
 		catch (CommandException notCreated) {
 			// older versions of restic have one exit status for all failures
@@ -117,7 +120,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			}
 			try {
 				JobSettings existing = given.withPassword(this.parent.environment());
-				new Repository(existing, this.parent).run("cat", "config", "--no-lock");
+				repository(existing).run("cat", "config", "--no-lock");
 				return existing;
 			}
 			catch (CommandException notOpened) {
@@ -137,21 +140,22 @@ public final class BackupsCommand implements Callable<Integer> {
 			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options add to those of the setup.")
 	int run(@Mixin JobOptions options, @Option(names = "--unless-done",
 			description = "Do nothing if a run, as on a second host, has saved everything within the last 30 minutes") boolean unlessDone) {
-		NightlyJob job = new NightlyJob(this.parent, options.addTo(settings()));
+		NightlyJob job = new NightlyJob(new NightlyClient(this.parent::node), options.addTo(settings()),
+				this.parent.environment(), new BackupOutput(this.parent.out(), this.parent.err()));
 		return options.dryRun ? job.preview() : job.run(unlessDone);
 	}
 
 	@Command(
 			description = "Stops this host's nightly backup. The cluster expects none until a host runs one again. The repository and its settings stay.")
 	int disable(@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		NightlyRoutes routes = new NightlyRoutes(this.parent);
-		boolean isKnown = !CliJson.text(routes.show(), "cluster").isEmpty();
+		NightlyClient client = new NightlyClient(this.parent::node);
+		boolean isKnown = !client.clusterId().isEmpty();
 		if (dryRun) {
 			return say("This host would make no nightly backup, and the cluster would expect none.");
 		}
 		boolean hadTimer = new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, false);
 		if (isKnown) {
-			routes.expect(false);
+			client.expect(false);
 		}
 		return say("The cluster expects no nightly backup"
 				+ (hadTimer ? ", and this host makes none." : ". Remove its job from cron."));
@@ -162,15 +166,15 @@ public final class BackupsCommand implements Callable<Integer> {
 			@Parameters(paramLabel = "NAME", description = "The secret") String secret,
 			@Option(names = "--at", paramLabel = "TIME", defaultValue = "latest",
 					description = "The backup, as for 'dockermod restore' (default: latest)") String at) {
-		Repository repository = new Repository(settings(), this.parent);
+		Repository repository = repository(settings());
 		List<StoredBackup> all = repository.backups();
 		StoredBackup backup = RestoreSource.choose(all, project, at, this.parent.environment().clock());
 		// a job saves the cluster after its archives
 		byte[] value = all.stream()
 			.filter((one) -> one.subject().equals(StoredBackup.CLUSTER) && one.time().isAfter(backup.time()))
 			.findFirst()
-			.flatMap(
-					(one) -> ClusterBackup.read(repository, one).findSecret(secret, backup.contents().secretVersions()))
+			.flatMap((one) -> ClusterBackup.read(repository, one)
+				.findSecret(secret, new BackupContents(backup).secretVersions()))
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
 					"The repository has no secret " + secret + " for the backup of " + project + " from "
 							+ backup.shownTime() + ": check the name, or choose another backup with --at"));

@@ -7,19 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
-import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.nodes.ClusterSettings;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.yaml.snakeyaml.DumperOptions;
@@ -42,20 +36,16 @@ public record ClusterBackup(JsonNode json) {
 	 * @param folder has the settings of this host
 	 * @param subjects what a restore brings back
 	 */
-	static ClusterBackup collect(DockerModCommand command, Path folder, Collection<BackupSubject> subjects)
+	static ClusterBackup collect(NightlyClient client, Path folder, Collection<BackupSubject> subjects)
 			throws IOException {
 		ObjectNode json = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
-		json.set("state", new NightlyRoutes(command).ask("POST", NightlyRoutes.path("export"), null));
+		json.set("state", client.exportState());
+		ClusterObjects objects = client.objects();
 		subjects.stream().map(BackupSubject::toJson).forEach(json.putArray("subjects")::add);
-		ingressHostsOf(command).forEach(json.putArray("ingressHosts")::add);
-		command.node()
-			.get(DockerPath.of("cluster", "nodes"))
-			.path("nodes")
-			.valueStream()
-			.map((node) -> CliJson.text(node, "dockerInstance"))
-			.forEach(json.putArray("hosts")::add);
-		containersOf(command).forEach(json.putObject("containers")::put);
-		networksOf(command).values().forEach(json.putArray("networks")::add);
+		objects.ingressHosts().forEach(json.putArray("ingressHosts")::add);
+		objects.hosts().forEach(json.putArray("hosts")::add);
+		objects.containers().forEach(json.putObject("containers")::put);
+		objects.networks().values().forEach(json.putArray("networks")::add);
 		if (Files.isReadable(folder.resolve("cluster.yaml"))) {
 			ClusterSettings settings = ClusterSettings.read(folder.resolve("cluster.yaml"));
 			json.put("name", settings.cluster()).put("port", settings.port()).put("memberPort", settings.memberPort());
@@ -65,57 +55,6 @@ public record ClusterBackup(JsonNode json) {
 					new String(Files.readAllBytes(folder.resolve("application.yaml")), StandardCharsets.UTF_8));
 		}
 		return new ClusterBackup(json);
-	}
-
-	/** Returns the image of each running container outside projects, by its name. */
-	static Map<String, String> containersOf(DockerModCommand command) {
-		Map<String, String> images = new TreeMap<>();
-		// a name with more parts is that of a link
-		command.node()
-			.get(DockerPath.of("containers", "json"))
-			.valueStream()
-			.filter((row) -> Stream
-				.of(Labels.PROJECT, Labels.BUILDER, Labels.HELPER, Labels.MOVE, Labels.FILES, Labels.INGRESS,
-						Labels.RUNS_NODE)
-				.noneMatch(row.path("Labels")::has))
-			.forEach((row) -> CliJson.texts(row, "Names")
-				.stream()
-				.min(Comparator.comparingInt((name) -> name.split("/", -1).length))
-				.ifPresent((name) -> images.put(name.replaceFirst(".*/", ""), CliJson.text(row, "Image"))));
-		return images;
-	}
-
-	static List<String> ingressHostsOf(DockerModCommand command) {
-		return command.node().get(DockerPath.of("cluster", "ingress")).path("hosts").findValuesAsString("name");
-	}
-
-	/**
-	 * Returns the create requests of the bridge networks outside projects, by their
-	 * names. Their subnets are left out, because fewer hosts could not have them all.
-	 */
-	static Map<String, JsonNode> networksOf(DockerModCommand command) {
-		Map<String, JsonNode> networks = new TreeMap<>();
-		for (JsonNode network : command.node().get(DockerPath.of("networks").withFilter("type", List.of("custom")))) {
-			JsonNode labels = network.path("Labels");
-			boolean spans = labels.has(Labels.OVERLAY);
-			if ((spans || CliJson.text(network, "Driver").equals("bridge"))
-					&& Stream.of(Labels.PROJECT, Labels.BUILDER, Labels.HELPER).noneMatch(labels::has)) {
-				// a name that several hosts have can be listed as node/name
-				String name = CliJson.text(network, "Name").replaceFirst(".*/", "");
-				ObjectNode spec = ((ObjectNode) network)
-					.retain("Internal", "Attachable", "EnableIPv6", "Options", "Labels")
-					.put("Name", name);
-				spec.withObjectProperty("Labels")
-					.properties()
-					.removeIf((label) -> label.getKey().startsWith("dockermod.")
-							&& !List.of(Caller.OWNER, Labels.PLACEMENT).contains(label.getKey()));
-				if (spans) {
-					spec.without("Options").withObjectProperty("Labels").put(Labels.PLACEMENT, "spread");
-				}
-				networks.put(name, spec);
-			}
-		}
-		return networks;
 	}
 
 	static ClusterBackup read(Repository repository, StoredBackup backup) {
@@ -151,6 +90,10 @@ public record ClusterBackup(JsonNode json) {
 		return all.stream()
 			.filter((one) -> one.kind().equals(subject.kind()) && one.name().equals(subject.name()))
 			.count();
+	}
+
+	JsonNode state() {
+		return this.json.path("state");
 	}
 
 	List<String> hosts() {

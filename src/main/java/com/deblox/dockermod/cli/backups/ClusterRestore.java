@@ -7,22 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Brings the backups of a lost cluster into a running one that has its secret. It
@@ -30,11 +28,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ClusterRestore {
 
-	private final DockerModCommand command;
+	private final BackupOutput output;
+
+	private final NightlyLease lease;
 
 	private final Repository repository;
 
-	private final NightlyRoutes routes;
+	private final NightlyClient client;
 
 	private final RecoveryPlan plan;
 
@@ -45,23 +45,14 @@ public final class ClusterRestore {
 	private Map<String, String> hosts = Map.of();
 
 	/** Reads the repository, and needs no node yet. */
-	public ClusterRestore(DockerModCommand command, JobSettings settings, String at, List<String> skipped,
-			Map<String, String> chosenHosts) {
-		this.command = command;
-		this.repository = new Repository(settings, command);
-		this.routes = new NightlyRoutes(command);
-		this.plan = RecoveryPlan.of(this.repository, at, skipped, command.environment().clock());
+	public ClusterRestore(NightlyClient client, JobSettings settings, CliEnvironment environment, BackupOutput output,
+			String at, List<String> skipped, Map<String, String> chosenHosts) {
+		this.output = output;
+		this.repository = new Repository(settings, environment, output.err());
+		this.client = client;
+		this.lease = new NightlyLease(client, output.err());
+		this.plan = RecoveryPlan.of(this.repository, at, skipped, environment.clock());
 		this.chosenHosts = chosenHosts;
-	}
-
-	/**
-	 * Asks the cluster for the time of a restore that is not finished. It goes on with
-	 * the same backups, although the new cluster has made later ones.
-	 */
-	public static Optional<String> findUnfinished(DockerModCommand command) {
-		return Optional.of(new NightlyRoutes(command).show().path("recovery"))
-			.filter((recovery) -> !recovery.path("awaited").isEmpty())
-			.map((recovery) -> CliJson.text(recovery, "at"));
 	}
 
 	public ClusterBackup cluster() {
@@ -80,20 +71,20 @@ public final class ClusterRestore {
 	 */
 	public int preview(boolean exists, List<String> joining) {
 		if (exists) {
-			this.routes.ask("POST", NightlyRoutes.path("import").with("preview", true), cluster().json().path("state"));
+			this.client.previewImport(cluster().state());
 		}
 		note(this.plan.snapshot(), Result.PLANNED, "");
 		assignHosts(joining);
-		this.hosts.forEach((old, next) -> this.command.out()
-			.printNow(next + " would take the place of " + old
-					+ (this.plan.ingressHosts().contains(old) ? ", and serve the domains." : ".")));
+		this.hosts.forEach((old, next) -> this.output.say(next + " would take the place of " + old
+				+ (this.plan.ingressHosts().contains(old) ? ", and serve the domains." : ".")));
 		List<String> volumes = Stream
-			.concat(volumes().stream(), this.plan.contents().flatMap((one) -> one.volumes().stream()))
+			.concat(this.client.objects().volumes().stream(),
+					this.plan.contents().flatMap((one) -> one.volumes().stream()))
 			.toList();
 		for (StoredBackup backup : exists ? pending() : this.plan.backups()) {
 			surroundingsOf(backup).findObstacle(volumes)
 				.ifPresentOrElse((obstacle) -> note(backup, Result.WOULD_FAIL, obstacle),
-						() -> note(backup, (lacksContainers(backup) && !backup.contents().wasStopped())
+						() -> note(backup, (lacksContainers(backup) && !new BackupContents(backup).wasStopped())
 								? Result.PLANNED_DATA : Result.PLANNED, ""));
 		}
 		noteContainers();
@@ -105,37 +96,33 @@ public final class ClusterRestore {
 	 * part.
 	 */
 	public void restoreState() {
-		List<String> errors = CliJson
-			.texts(this.routes.ask("POST", NightlyRoutes.path("import"), cluster().json().path("state")), "errors");
+		List<String> errors = this.client.importState(cluster().state());
 		note(this.plan.snapshot(), errors.isEmpty() ? Result.RESTORED : Result.INCOMPLETE, String.join(". ", errors));
-		List<BackupSubject> restored = BackupSubject.allOf(CliJson.printableCopy(this.routes.show().path("restored")));
-		List<BackupSubject> awaited = this.routes.awaited();
-		List<BackupSubject> present = present();
-		this.routes.reportAwaited(this.plan.end(),
+		List<BackupSubject> restored = this.client.restored();
+		List<BackupSubject> awaited = this.client.awaited();
+		List<BackupSubject> present = this.client.present();
+		this.client.reportAwaited(this.plan.end(),
 				Stream.concat(this.plan.backups().stream().map(StoredBackup::subject), this.plan.missing().stream())
 					.filter((one) -> !restored.contains(one) && (awaited.contains(one) || !present.contains(one))));
-	}
-
-	private List<BackupSubject> present() {
-		return BackupSubject.allOf(CliJson
-			.printableCopy(this.routes.ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects")));
 	}
 
 	/**
 	 * Restores all the rest, ends with a table, and returns the exit status.
 	 * @param joined the nodes that have just joined, and may not have reached their
 	 * daemons yet
+	 * @param ingress starts the proxies on some nodes, and says whether they serve all
+	 * domains
 	 */
-	public int restoreProjects(List<String> joined) {
+	public int restoreProjects(List<String> joined, Predicate<List<String>> ingress) {
 		Deadline deadline = Deadline.in(Duration.ofMinutes(1));
 		while ((nodes().isEmpty() || !nodes().containsAll(joined)) && !deadline.isExpired()) {
 			LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
 		}
 		assignHosts(List.of());
-		return this.routes.alone(() -> {
-			this.routes.ask("POST", NightlyRoutes.path("successors"), JsonMapper.shared().valueToTree(this.hosts));
+		return this.lease.holdDuring(() -> {
+			this.client.addSuccessors(this.hosts);
 			restoreNetworks();
-			restoreIngress();
+			restoreIngress(ingress);
 			List<StoredBackup> pending = pending();
 			while (!pending.isEmpty()) {
 				pending.forEach(this::tryToRestore);
@@ -153,20 +140,20 @@ public final class ClusterRestore {
 
 	private void assignHosts(List<String> joining) {
 		this.hosts = this.plan.assign(Stream.concat(nodes().stream(), joining.stream()).distinct().toList(),
-				this.chosenHosts, this.routes.successors());
+				this.chosenHosts, this.client.successors());
 	}
 
 	private List<String> nodes() {
-		return this.routes.usableNodes().stream().map((node) -> CliJson.text(node, "dockerInstance")).toList();
+		return this.client.objects().usableHosts().stream().map(ClusterObjects.Host::name).toList();
 	}
 
 	private void restoreNetworks() {
-		Set<String> existing = ClusterBackup.networksOf(this.command).keySet();
+		Set<String> existing = this.client.objects().networks().keySet();
 		for (JsonNode network : cluster().json().path("networks")) {
 			BackupSubject subject = new BackupSubject("network", CliJson.text(network, "Name"), "", "");
 			try {
 				if (!existing.contains(subject.name())) {
-					this.command.node().exchange("POST", DockerPath.of("networks", "create"), network);
+					this.client.objects().createNetwork(network);
 					this.table.put(subject,
 							new Row(this.plan.snapshot().shownTime(), Listing.NONE, Result.RESTORED, ""));
 				}
@@ -178,14 +165,13 @@ public final class ClusterRestore {
 		}
 	}
 
-	private void restoreIngress() {
-		List<String> present = ClusterBackup.ingressHostsOf(this.command);
+	private void restoreIngress(Predicate<List<String>> ingress) {
+		List<String> present = this.client.objects().ingressHosts();
 		List<String> wanted = present.isEmpty()
 				? this.plan.ingressHosts().stream().map((old) -> this.hosts.getOrDefault(old, old)).distinct().toList()
 				: present;
 		if (!wanted.isEmpty()) {
-			String[] words = Stream.concat(Stream.of("ingress", "add"), wanted.stream()).toArray(String[]::new);
-			boolean serves = this.command.commandLine(words).execute(words) == ExitStatus.SUCCESS;
+			boolean serves = ingress.test(wanted);
 			this.table.put(new BackupSubject("cluster", "ingress", "", ""),
 					new Row(this.plan.snapshot().shownTime(), String.join(",", wanted),
 							serves ? Result.RESTORED : Result.INCOMPLETE,
@@ -196,8 +182,8 @@ public final class ClusterRestore {
 
 	/** Returns the backups to restore, and notes why the others are not among them. */
 	private List<StoredBackup> pending() {
-		List<BackupSubject> restored = BackupSubject.allOf(CliJson.printableCopy(this.routes.show().path("restored")));
-		List<BackupSubject> present = present();
+		List<BackupSubject> restored = this.client.restored();
+		List<BackupSubject> present = this.client.present();
 		List<StoredBackup> pending = new ArrayList<>();
 		for (StoredBackup backup : this.plan.backups()) {
 			BackupSubject subject = backup.subject();
@@ -236,30 +222,22 @@ public final class ClusterRestore {
 	}
 
 	private void restore(StoredBackup backup) {
-		BackupContents contents = backup.contents();
+		BackupContents contents = new BackupContents(backup);
 		RestoreSurroundings surroundings = surroundingsOf(backup);
-		Optional<String> obstacle = surroundings.findObstacle(volumes());
+		Optional<String> obstacle = surroundings.findObstacle(this.client.objects().volumes());
 		if (obstacle.isPresent()) {
 			note(backup, Result.FAILED, obstacle.get() + adviceFor(backup));
 			return;
 		}
 		String host = this.hosts.get(contents.host());
-		this.command.out()
-			.printNow(host + " gets the " + backup.subject().kind() + " " + backup.subject().fullName() + " ("
-					+ TextFormat.memory(backup.size()) + ") …");
-		DockerPath path = NightlyRoutes.path("restore")
-			.with("node", host)
-			.with("folders", true)
-			.with("start", contents.isToStart() ? true : null);
-		for (String left : surroundings.toLeave()) {
-			path = path.with("leave", left);
-		}
-		JsonNode result = this.routes.restore(this.repository.open(backup), path);
-		String notes = Stream.concat(surroundings.describeShared(), CliJson.texts(result, "warnings").stream())
+		this.output.say(host + " gets the " + backup.subject().kind() + " " + backup.subject().fullName() + " ("
+				+ TextFormat.memory(backup.size()) + ") …");
+		NightlyClient.Restored result = this.client.restore(this.repository.open(backup), host, contents.isToStart(),
+				surroundings.toLeave());
+		String notes = Stream.concat(surroundings.describeShared(), result.warnings().stream())
 			.collect(Collectors.joining(" "));
-		if (result.path("complete").asBoolean(false)
-				&& result.path("started").asBoolean(false) == contents.isToStart()) {
-			this.routes.reportRestore(backup.subject(), true, "", "");
+		if (result.complete() && result.started() == contents.isToStart()) {
+			this.client.reportRestore(backup.subject(), true, "", "");
 			noteSuccess(backup, notes);
 		}
 		else {
@@ -269,23 +247,13 @@ public final class ClusterRestore {
 	}
 
 	private RestoreSurroundings surroundingsOf(StoredBackup backup) {
-		return new RestoreSurroundings(backup.contents(),
+		return new RestoreSurroundings(new BackupContents(backup),
 				this.plan.contents().filter((other) -> this.table.hasDataOf(other.backup())).toList(), this.hosts);
-	}
-
-	/** A name that several hosts have can be listed as node/name. */
-	private List<String> volumes() {
-		return this.command.node()
-			.get(DockerPath.of("volumes"))
-			.path("Volumes")
-			.valueStream()
-			.map((volume) -> CliJson.text(volume, "Name").replaceFirst(".*/", ""))
-			.toList();
 	}
 
 	/** No backup has the settings of a container outside projects. */
 	private void noteContainers() {
-		Set<String> running = ClusterBackup.containersOf(this.command).keySet();
+		Set<String> running = this.client.objects().containers().keySet();
 		this.plan.containers()
 			.stream()
 			.filter((one) -> !running.contains(one.name()))
@@ -297,11 +265,11 @@ public final class ClusterRestore {
 	}
 
 	private static boolean lacksContainers(StoredBackup backup) {
-		return !backup.contents().isToStart() && !backup.subject().kind().equals("volume");
+		return !new BackupContents(backup).isToStart() && !backup.subject().kind().equals("volume");
 	}
 
 	private void noteSuccess(StoredBackup backup, String notes) {
-		if (backup.contents().wasStopped()) {
+		if (new BackupContents(backup).wasStopped()) {
 			note(backup, Result.STOPPED, "It did not run in that night, so only its data is back. '"
 					+ commandFor(backup) + " --replace' starts it. " + notes);
 		}
@@ -327,10 +295,8 @@ public final class ClusterRestore {
 
 	private void note(StoredBackup backup, Result result, String message) {
 		boolean isPlaced = !List.of(Result.EARLIER, Result.LEFT_OUT, Result.EXISTS).contains(result);
-		this.table.put(backup.subject(),
-				new Row(backup.shownTime(),
-						isPlaced ? this.hosts.getOrDefault(backup.contents().host(), Listing.NONE) : Listing.NONE,
-						result, message));
+		this.table.put(backup.subject(), new Row(backup.shownTime(),
+				isPlaced ? this.hosts.getOrDefault(backup.host(), Listing.NONE) : Listing.NONE, result, message));
 	}
 
 	/** Prints the table, and returns the exit status. */
@@ -340,11 +306,10 @@ public final class ClusterRestore {
 					"It has no complete backup. If 'dockermod backups' lists an incomplete one, restore that by its id. Then add "
 							+ RecoveryPlan.skipOption(subject))));
 		this.plan.leftOut().forEach((backup) -> note(backup, Result.LEFT_OUT, ""));
-		this.table.print(this.command);
+		this.table.print(this.output);
 		if (!this.plan.leftOut().isEmpty()) {
-			this.command.out()
-				.printNow(
-						"What is left out was skipped, or was gone before the last backup. 'dockermod restore NAME --at latest --start' brings it back, with --leave for each of its volumes that is back already.");
+			this.output.say(
+					"What is left out was skipped, or was gone before the last backup. 'dockermod restore NAME --at latest --start' brings it back, with --leave for each of its volumes that is back already.");
 		}
 		return this.table.status();
 	}

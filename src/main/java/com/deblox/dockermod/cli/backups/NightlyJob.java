@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.backups;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,10 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.output.CliJson;
 
 /**
  * One run of the nightly backup: the archives, the cluster's part, the removal of old
@@ -27,13 +27,17 @@ final class NightlyJob implements BackupSeries.Destination {
 	/** The timers of two hosts fire within this time of each other. */
 	private static final Duration RECENT = Duration.ofMinutes(30);
 
-	private final DockerModCommand command;
+	private final BackupOutput output;
+
+	private final Clock clock;
+
+	private final NightlyLease lease;
 
 	private final JobSettings settings;
 
 	private final Repository repository;
 
-	private final NightlyRoutes routes;
+	private final NightlyClient client;
 
 	private final List<StoredBackup> stored = new ArrayList<>();
 
@@ -41,54 +45,55 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	private String cluster = "";
 
-	NightlyJob(DockerModCommand command, JobSettings settings) {
-		this.command = command;
+	NightlyJob(NightlyClient client, JobSettings settings, CliEnvironment environment, BackupOutput output) {
+		this.client = client;
 		this.settings = settings;
-		this.repository = new Repository(settings, command);
-		this.routes = new NightlyRoutes(command);
+		this.repository = new Repository(settings, environment, output.err());
+		this.lease = new NightlyLease(client, output.err());
+		this.clock = environment.clock();
+		this.output = output;
 	}
 
 	int preview() {
 		ownSnapshots();
 		int status = series(true).status();
-		this.command.out().printNow("These backups, and that of the cluster, would go to " + this.repository + ".");
+		this.output.say("These backups, and that of the cluster, would go to " + this.repository + ".");
 		return status;
 	}
 
 	/** Returns the exit status. */
 	int run(boolean unlessDone) {
-		Instant since = unlessDone ? this.command.environment().clock().instant().minus(RECENT) : Instant.MAX;
-		return this.routes.alone(() -> {
+		Instant since = unlessDone ? this.clock.instant().minus(RECENT) : Instant.MAX;
+		return this.lease.holdDuring(() -> {
 			try {
 				List<StoredBackup> before = ownSnapshots();
 				// a snapshot from a clock that was wrong must not end all later backups
-				Instant until = this.command.environment().clock().instant().plus(RECENT);
+				Instant until = this.clock.instant().plus(RECENT);
 				if (before.stream()
 					.anyMatch((one) -> one.tags().contains(StoredBackup.ALL) && one.time().isAfter(since)
 							&& one.time().isBefore(until))) {
-					this.command.out().printNow("Another run has just saved everything in " + this.repository + ".");
+					this.output.say("Another run has just saved everything in " + this.repository + ".");
 					return ExitStatus.SUCCESS;
 				}
 				return save(before);
 			}
 			catch (CommandException ex) {
-				attempt("The cluster does not know of this failure", () -> this.routes.reportNight(ex.getMessage()));
+				attempt("The cluster does not know of this failure", () -> this.client.reportNight(ex.getMessage()));
 				throw ex;
 			}
 		});
 	}
 
 	private List<StoredBackup> ownSnapshots() {
-		String id = CliJson.text(this.routes.show(), "cluster");
+		String id = this.client.clusterId();
 		List<StoredBackup> snapshots = this.repository.snapshots();
 		this.repository.checkBelongsTo(id, snapshots);
 		return snapshots;
 	}
 
 	private int save(List<StoredBackup> before) {
-		this.cluster = CliJson.text(this.routes.expect(true), "cluster");
-		attempt("The copy of an earlier try is not removed",
-				() -> this.routes.ask("DELETE", NightlyRoutes.path("copy"), null));
+		this.cluster = this.client.expect(true);
+		attempt("The copy of an earlier try is not removed", this.client::removeCopies);
 		this.repository.awaitUnlocked();
 		BackupSeries.Result series = series(false);
 		this.errors.addAll(series.errors());
@@ -96,7 +101,7 @@ final class NightlyJob implements BackupSeries.Destination {
 			this.errors.add("No complete backup was made of "
 					+ series.lacking().stream().map(BackupSubject::fullName).collect(Collectors.joining(", ")));
 		}
-		List<BackupSubject> awaited = this.routes.awaited();
+		List<BackupSubject> awaited = this.client.awaited();
 		awaited.forEach((one) -> fail(
 				one.fullName() + " has not come back with the cluster: repeat 'dockermod cluster restore', and add "
 						+ RecoveryPlan.skipOption(one) + " to give it up"));
@@ -109,15 +114,15 @@ final class NightlyJob implements BackupSeries.Destination {
 		attempt("The old backups are not removed", () -> this.repository.tidy(before));
 		attempt("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);
-		this.routes.reportNight(String.join(". ", this.errors));
+		this.client.reportNight(String.join(". ", this.errors));
 		boolean haveWorked = !this.settings.has(JobSettings.TRY)
-				|| new BackupTries(this.command, this.repository).run(complete);
+				|| new BackupTries(this.client, this.repository, this.output).run(complete);
 		return (this.errors.isEmpty() && haveWorked) ? ExitStatus.SUCCESS
 				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
 	}
 
 	private BackupSeries.Result series(boolean dryRun) {
-		return new BackupSeries(this.command,
+		return new BackupSeries(this.client.node(), this.output,
 				(path) -> path.with(this.settings.has(JobSettings.LIVE) ? "live" : "stop", true), this)
 			.run(dryRun);
 	}
@@ -136,7 +141,7 @@ final class NightlyJob implements BackupSeries.Destination {
 			subjects.addAll(last.subjects());
 		}
 		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster)) {
-			ClusterBackup now = ClusterBackup.collect(this.command, this.settings.folder(), subjects);
+			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
 			Stream.ofNullable(last)
 				.flatMap((one) -> one.lostWithHosts(now, series.subjects()))
 				.filter((one) -> !awaited.contains(one))
@@ -152,8 +157,7 @@ final class NightlyJob implements BackupSeries.Destination {
 		catch (IOException ex) {
 			throw Repository.failure(ex);
 		}
-		this.command.out()
-			.printNow("The cluster's secrets, tokens and certificates are saved in " + this.repository + ".");
+		this.output.say("The cluster's secrets, tokens and certificates are saved in " + this.repository + ".");
 	}
 
 	/** A damaged snapshot must not keep the next one from being made. */
@@ -178,7 +182,7 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	private void fail(String error) {
 		this.errors.add(error);
-		this.command.err().printNow("Error: " + error);
+		this.output.error(error);
 	}
 
 	@Override

@@ -72,8 +72,8 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 		}
 		// shared data comes from its own project's archive, or else from the newest
 		List<BackupContents> outer = plan.contents().filter((one) -> plan.contents().anyMatch(one::surrounds)).toList();
-		plan.backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(one.contents()))
-			.thenComparing((one) -> one.contents().hasExternalVolumes())
+		plan.backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(new BackupContents(one)))
+			.thenComparing((one) -> new BackupContents(one).hasExternalVolumes())
 			.thenComparing(StoredBackup::time, Comparator.reverseOrder()));
 		return plan;
 	}
@@ -116,7 +116,7 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 	Map<String, String> assign(List<String> hosts, Map<String, String> chosen, Map<String, String> earlier) {
 		Map<String, Long> sizes = new TreeMap<>();
 		Stream.concat(this.cluster.hosts().stream(), ingressHosts().stream()).forEach((old) -> sizes.put(old, 1L));
-		this.backups.forEach((backup) -> sizes.merge(backup.contents().host(), backup.size(), Long::sum));
+		this.backups.forEach((backup) -> sizes.merge(backup.host(), backup.size(), Long::sum));
 		if (hosts.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED,
 					"No node takes containers: 'dockermod doctor' says how to fix that");
@@ -156,7 +156,7 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 	}
 
 	Stream<BackupContents> contents() {
-		return this.backups.stream().map(StoredBackup::contents);
+		return this.backups.stream().map(BackupContents::new);
 	}
 
 }

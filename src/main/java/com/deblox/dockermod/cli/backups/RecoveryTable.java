@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.Table;
 
@@ -31,17 +30,17 @@ final class RecoveryTable {
 				Result.PLANNED, Result.PLANNED_DATA);
 	}
 
-	void print(DockerModCommand command) {
+	void print(BackupOutput output) {
 		Table table = new Table("KIND", "NAME", "BACKUP", "NODE", "RESULT");
 		this.rows.forEach((subject, row) -> {
 			table.row(subject.kind(), subject.fullName(), row.time(), row.host(), row.result().text);
 			if (!row.message().isEmpty()) {
-				command.err()
+				output.err()
 					.printNow((row.result().isFine() ? "Note: " : "Error: ") + subject.fullName() + ": "
 							+ row.message().strip());
 			}
 		});
-		table.print(command.out());
+		table.print(output.out());
 	}
 
 	int status() {

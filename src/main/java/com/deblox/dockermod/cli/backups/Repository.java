@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
 
 /**
@@ -37,17 +37,20 @@ final class Repository {
 
 	private final JobSettings settings;
 
-	private final DockerModCommand command;
+	private final CliEnvironment environment;
+
+	private final LinePrinter err;
 
 	private Duration patience = LOCK_TIME;
 
-	Repository(JobSettings settings, DockerModCommand command) {
+	Repository(JobSettings settings, CliEnvironment environment, LinePrinter err) {
 		this.settings = settings;
-		this.command = command;
+		this.environment = environment;
+		this.err = err;
 	}
 
 	Restic start(List<String> arguments) throws IOException {
-		return new Restic(this.settings, this.command.environment(), arguments);
+		return new Restic(this.settings, this.environment, arguments);
 	}
 
 	String run(String... arguments) {
@@ -78,7 +81,7 @@ final class Repository {
 	void awaitUnlocked() {
 		for (int round = 0; !run("list", "locks", "--no-lock").isBlank(); round++) {
 			if (round == 1) {
-				this.command.err().printNow("Waiting for another restic, which has locked " + this + " …");
+				this.err.printNow("Waiting for another restic, which has locked " + this + " …");
 			}
 			if (round > 0) {
 				if (!this.patience.isPositive()) {
@@ -163,16 +166,15 @@ final class Repository {
 	 * they would inherit its damage.
 	 */
 	void check() {
-		long day = LocalDate.ofInstant(this.command.environment().clock().instant(), ZoneOffset.UTC).toEpochDay();
+		long day = LocalDate.ofInstant(this.environment.clock().instant(), ZoneOffset.UTC).toEpochDay();
 		runAlone("check", "--with-cache", "--read-data-subset=" + (day % CHECKED_PARTS + 1) + "/" + CHECKED_PARTS);
 	}
 
 	/** Fails if a disk of this host to which restic writes is nearly full. */
 	void checkRoom() throws IOException {
-		CliEnvironment environment = this.command.environment();
 		Optional<Path> cache = Stream.of("RESTIC_CACHE_DIR", "XDG_CACHE_HOME", "HOME")
 			.flatMap((name) -> Stream
-				.ofNullable(this.settings.variables().getOrDefault(name, environment.variable(name))))
+				.ofNullable(this.settings.variables().getOrDefault(name, this.environment.variable(name))))
 			.findFirst()
 			.map(Path::of);
 		for (File folder : Stream.concat(this.settings.localFolder().stream(), cache.stream())

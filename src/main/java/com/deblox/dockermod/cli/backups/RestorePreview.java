@@ -79,9 +79,7 @@ record RestorePreview(DockerModCommand command, boolean withFolders, boolean sta
 	}
 
 	private void checkFree(List<String> volumes) {
-		for (JsonNode existing : this.command.node().get(DockerPath.of("volumes")).path("Volumes")) {
-			// a name that several hosts have can be listed as node/name
-			String name = CliJson.text(existing, "Name").replaceFirst(".*/", "");
+		for (String name : new ClusterObjects(this.command.node()).volumes()) {
 			if (volumes.contains(name)) {
 				throw new CommandException(ExitStatus.FAILED,
 						"The volume " + name + " exists: remove it, or leave it out (--leave " + name + ")");

@@ -30,7 +30,8 @@ final class RestoreSource {
 			return BackupInput.read(file, environment, reader);
 		}
 		Repository repository = new Repository(
-				JobSettings.of(Path.of(JobSettings.FOLDER), environment).withPassword(environment), command);
+				JobSettings.of(Path.of(JobSettings.FOLDER), environment).withPassword(environment), environment,
+				command.err());
 		if (this.chosen == null) {
 			this.chosen = choose(repository.backups(), file.toString(), at, environment.clock());
 			command.out()
@@ -73,7 +74,7 @@ final class RestoreSource {
 	void worked(DockerModCommand command) {
 		try {
 			if (this.chosen != null) {
-				new NightlyRoutes(command).reportRestore(this.chosen.subject(), true, "", "");
+				new NightlyClient(command::node).reportRestore(this.chosen.subject(), true, "", "");
 			}
 		}
 		catch (CommandException ex) {

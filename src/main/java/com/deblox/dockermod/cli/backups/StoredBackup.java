@@ -87,8 +87,9 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return new BackupSubject(value("kind"), value("name"), value("owner"), value("from"));
 	}
 
-	BackupContents contents() {
-		return new BackupContents(this);
+	/** Returns the host that made the first part of its archive. */
+	String host() {
+		return value("host");
 	}
 
 	long size() {

@@ -15,10 +15,12 @@ import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
+import com.deblox.dockermod.cli.backups.BackupOutput;
 import com.deblox.dockermod.cli.backups.BackupsCommand;
 import com.deblox.dockermod.cli.backups.ClusterBackup;
 import com.deblox.dockermod.cli.backups.ClusterRestore;
 import com.deblox.dockermod.cli.backups.JobSettings;
+import com.deblox.dockermod.cli.backups.NightlyClient;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,7 +82,9 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		JobSettings settings = JobSettings
 			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())
 			.withPassword(command.environment());
-		ClusterRestore restore = new ClusterRestore(command, settings, time(), this.skipped, this.hosts);
+		NightlyClient client = new NightlyClient(command::node);
+		ClusterRestore restore = new ClusterRestore(client, settings, command.environment(),
+				new BackupOutput(command.out(), command.err()), time(client), this.skipped, this.hosts);
 		ClusterSettings first = (this.networkInterface != null)
 				? planFirstHost(ClusterInterface.of(this.networkInterface), restore.cluster()) : null;
 		List<String> names = others.stream().flatMap((host) -> host.nodes().stream()).toList();
@@ -100,7 +104,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 			say("Adding " + host.destination() + " …");
 			host.join(this.cluster.invitation(), restore.cluster());
 		}
-		int status = this.withoutProjects ? restore.finish() : restore.restoreProjects(names);
+		int status = this.withoutProjects ? restore.finish() : restore.restoreProjects(names, this::startProxies);
 		say((status != ExitStatus.SUCCESS) ? "Not everything is back: fix the errors, and repeat the command."
 				: this.withoutProjects ? "To restore the projects, repeat the command without --no-projects."
 						: "The cluster is back. To go on with its nightly backups, run 'dockermod backups setup "
@@ -108,12 +112,25 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		return status;
 	}
 
-	private String time() {
+	private boolean startProxies(List<String> nodes) {
+		try {
+			return new IngressCommand(this.cluster.parent()).startProxies(nodes, null) == ExitStatus.SUCCESS;
+		}
+		catch (CommandException ex) {
+			this.cluster.parent().err().printNow(ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return false;
+	}
+
+	private String time(NightlyClient client) {
 		if (this.at != null) {
 			return this.at;
 		}
 		boolean isNew = this.networkInterface != null && !this.cluster.folder().isMember();
-		return isNew ? "latest" : ClusterRestore.findUnfinished(this.cluster.parent()).orElse("latest");
+		return isNew ? "latest" : client.findUnfinishedRestore().orElse("latest");
 	}
 
 	private List<JoiningHost> otherHosts() {

@@ -68,6 +68,14 @@ public final class IngressCommand implements Runnable {
 	@Option(names = "--json", description = "Print the response of GET /cluster/ingress")
 	private boolean json;
 
+	public IngressCommand() {
+	}
+
+	/** For another command that starts proxies. */
+	IngressCommand(DockerModCommand parent) {
+		this.parent = parent;
+	}
+
 	@Override
 	public void run() {
 		Listing listing = this.output.listing(this.json, "Name", List.of("Name", "State", "Problem"));
@@ -102,6 +110,11 @@ public final class IngressCommand implements Runnable {
 			nodes.forEach(new DryRun(this.parent)::node);
 			return preview("run a proxy on " + String.join(", ", nodes));
 		}
+		return startProxies(nodes, email);
+	}
+
+	/** Waits until they serve, and returns the exit status. */
+	int startProxies(List<String> nodes, @Nullable String email) throws InterruptedException {
 		ObjectNode body = JsonNodeFactory.instance.objectNode().put("email", email);
 		nodes.forEach(body.putArray("nodes")::add);
 		ask("POST", DockerPath.of("cluster", "ingress", "hosts"), body);

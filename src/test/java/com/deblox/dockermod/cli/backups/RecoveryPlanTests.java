@@ -27,23 +27,23 @@ class RecoveryPlanTests {
 				List.of(), List.of(), List.of());
 		assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of()))
 			.isEqualTo(Map.of("large", "x", "a", "y", "b", "x"));
-		assertThat(new RestoreSurroundings(backups.get(2).contents(), List.of(backups.get(1).contents()),
-				Map.of("a", "x", "b", "x"))
-			.findObstacle(List.of())
-			.orElseThrow()).contains("the port 80/tcp on x", "--on b=NODE");
+		assertThat(
+				new RestoreSurroundings(new BackupContents(backups.get(2)), List.of(new BackupContents(backups.get(1))),
+						Map.of("a", "x", "b", "x"))
+					.findObstacle(List.of())
+					.orElseThrow())
+			.contains("the port 80/tcp on x", "--on b=NODE");
 	}
 
 	@Test
 	void folderComesFromTheProjectThatWritesToIt() {
-		BackupContents browser = backup(
-				"{'folders': ['/media', '/srv', '/db', '/far'], 'writtenFolders': ['/media', '/db', '/far']}", 1)
-			.contents();
-		BackupContents shop = backup(
-				"""
+		BackupContents browser = new BackupContents(backup(
+				"{'folders': ['/media', '/srv', '/db', '/far'], 'writtenFolders': ['/media', '/db', '/far']}", 1));
+		BackupContents shop = new BackupContents(
+				backup("""
 						{'folders': ['/media/in', '/srv/shop', '/db', '/far'], 'writtenFolders': ['/media/in', '/srv/shop', '/db', '/far'],
 						'mounts': [{'source': '/db', 'database': 'postgres'}, {'source': '/far', 'dockerInstance': 'other'}]}""",
-				1)
-			.contents();
+						1));
 		assertThat(browser.sharedWith(shop)).containsExactly("/media/in", "/srv/shop");
 		assertThat(shop.sharedWith(browser)).isEmpty();
 		assertThat(List.of(browser.surrounds(shop), shop.surrounds(browser), shop.surrounds(shop)))

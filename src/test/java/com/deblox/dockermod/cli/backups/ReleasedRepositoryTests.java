@@ -32,10 +32,11 @@ class ReleasedRepositoryTests {
 			StoredBackup backup = StoredBackup.of(CliJson.read(sample.written()));
 			assertThat(backup.subject()).isEqualTo(new BackupSubject("project", "shop", "@dev", "node1"));
 			assertThat(backup.tried()).isEqualTo(StoredBackup.WORKED);
-			assertThat(backup.contents().sharedWith(backup.contents())).containsExactly("share.copy", "shop_data",
-					"/srv/shop");
-			assertThat(backup.contents().secretVersions()).containsExactly("5e");
-			assertThat(List.of(backup.contents().wasStopped(), backup.contents().hasExternalVolumes()))
+			assertThat(new BackupContents(backup).sharedWith(new BackupContents(backup))).containsExactly("share.copy",
+					"shop_data", "/srv/shop");
+			assertThat(new BackupContents(backup).secretVersions()).containsExactly("5e");
+			assertThat(
+					List.of(new BackupContents(backup).wasStopped(), new BackupContents(backup).hasExternalVolumes()))
 				.containsOnly(true);
 			assertThat(new JobSettings(Path.of(""), Map.of()).weeks(List.of(backup))).isEqualTo(52);
 			assertThat(backup.mark()).isEqualTo("upload=3f");

@@ -1,0 +1,184 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The requests of the nightly job, and of the restores from its repository.
+ */
+public final class NightlyClient {
+
+	/** The restore of a cluster begins before there is a node. */
+	private final Supplier<NodeClient> node;
+
+	public NightlyClient(Supplier<NodeClient> node) {
+		this.node = node;
+	}
+
+	NodeClient node() {
+		return this.node.get();
+	}
+
+	ClusterObjects objects() {
+		return new ClusterObjects(node());
+	}
+
+	/** Returns the id in the cluster's snapshots, or an empty string before a setup. */
+	String clusterId() {
+		return CliJson.text(show(), "cluster");
+	}
+
+	/** Says whether a backup is due each night, and returns the cluster's id. */
+	String expect(boolean expected) {
+		return CliJson.text(ask("POST", path("nightly").with("expected", String.valueOf(expected)), null), "cluster");
+	}
+
+	/** Returns whether the holder has the lease now. */
+	boolean acquireLease(String holder) {
+		return ask("POST", path("lease").with("holder", holder), null).path("acquired").asBoolean(false);
+	}
+
+	/** Like {@link #acquireLease}, but gives up before the lease would expire. */
+	boolean renewLease(String holder) {
+		return node().post(path("lease").with("holder", holder)).path("acquired").asBoolean(false);
+	}
+
+	void releaseLease(String holder) {
+		node().post(path("lease").with("holder", holder).with("release", true));
+	}
+
+	JsonNode exportState() {
+		return ask("POST", path("export"), null);
+	}
+
+	void previewImport(JsonNode state) {
+		ask("POST", path("import").with("preview", true), state);
+	}
+
+	/** Returns the errors. */
+	List<String> importState(JsonNode state) {
+		return CliJson.texts(ask("POST", path("import"), state), "errors");
+	}
+
+	Map<String, String> successors() {
+		Map<String, String> successors = new TreeMap<>();
+		show().path("successors").forEachEntry((former, next) -> successors.put(former, next.asString("")));
+		return successors;
+	}
+
+	void addSuccessors(Map<String, String> successors) {
+		ask("POST", path("successors"), JsonMapper.shared().valueToTree(successors));
+	}
+
+	List<BackupSubject> present() {
+		return subjects(ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects"));
+	}
+
+	List<BackupSubject> restored() {
+		return subjects(show().path("restored"));
+	}
+
+	List<BackupSubject> awaited() {
+		return subjects(show().at("/recovery/awaited"));
+	}
+
+	/**
+	 * Finds the time of a restore that is not finished. It goes on with the same backups,
+	 * although the new cluster has made later ones.
+	 */
+	public Optional<String> findUnfinishedRestore() {
+		return Optional.of(show().path("recovery"))
+			.filter((recovery) -> !recovery.path("awaited").isEmpty())
+			.map((recovery) -> CliJson.text(recovery, "at"));
+	}
+
+	void reportNight(String error) {
+		ask("POST", path("report"), JsonNodeFactory.instance.objectNode().put("error", error));
+	}
+
+	/** Lets each night miss some subjects until they are restored. */
+	void reportAwaited(Instant at, Stream<BackupSubject> subjects) {
+		ObjectNode report = JsonNodeFactory.instance.objectNode();
+		subjects.map(BackupSubject::toJson)
+			.forEach(report.putObject("recovery").put("at", at.toString()).putArray("awaited")::add);
+		ask("POST", path("report"), report);
+	}
+
+	void reportRestore(BackupSubject subject, boolean worked, String error, String untried) {
+		ask("POST", path("report"),
+				JsonNodeFactory.instance.objectNode()
+					.put("worked", worked)
+					.put("error", error)
+					.put("untried", untried)
+					.set("restore", subject.toJson()));
+	}
+
+	/** Records the copy for a try before it exists, and returns its name. */
+	String addCopy(String owner, String host) {
+		return CliJson.text(ask("POST", path("copy").with("owner", owner).with("node", host), null), "name");
+	}
+
+	/** Removes all recorded copies, also those of another job. */
+	void removeCopies() {
+		ask("DELETE", path("copy"), null);
+	}
+
+	Restored restoreCopy(InputStream archive, String host, String copy) {
+		return upload(archive,
+				path("restore").with("node", host).with("as", copy).with("skip", BackupTrailer.SKIP_AS_NEEDED));
+	}
+
+	Restored restore(InputStream archive, @Nullable String host, boolean starts, List<String> leave) {
+		DockerPath path = path("restore").with("node", host).with("folders", true).with("start", starts ? true : null);
+		for (String left : leave) {
+			path = path.with("leave", left);
+		}
+		return upload(archive, path);
+	}
+
+	/** Compares the archive with its checksums on the way. */
+	private Restored upload(InputStream archive, DockerPath path) {
+		JsonNode result = BackupInput.read(archive, (checked) -> node().upload(path, "application/x-tar", checked));
+		return new Restored(result.path("complete").asBoolean(false), result.path("started").asBoolean(false),
+				CliJson.texts(result, "warnings"));
+	}
+
+	private JsonNode show() {
+		return ask("GET", path("nightly"), null);
+	}
+
+	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+		return node().exchangeIfKnown(method, path, body, DryRun.TIME, "knows no nightly backups: upgrade it first");
+	}
+
+	private static DockerPath path(String verb) {
+		return DockerPath.of("cluster", "backups", verb);
+	}
+
+	private static List<BackupSubject> subjects(JsonNode array) {
+		return BackupSubject.allOf(CliJson.printableCopy(array));
+	}
+
+	/** The result of a restore. */
+	record Restored(boolean complete, boolean started, List<String> warnings) {
+	}
+
+}
