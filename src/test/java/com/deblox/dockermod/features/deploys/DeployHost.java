@@ -34,6 +34,7 @@ import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.recreation.RecreationDaemon;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.features.backups.ShopData;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -82,6 +83,16 @@ final class DeployHost implements Engine {
 	/** The daemon refuses these requests each time. */
 	volatile Predicate<EngineRequest> refuses = (request) -> false;
 
+	/** The host whose volumes and helpers are out of reach, or an empty string. */
+	volatile String unreachable = "";
+
+	final ShopData data = new ShopData(this.folder, this::containers,
+			(host, request) -> passes(!request.isRead()) && !host.value().equals(this.unreachable), this::change);
+
+	/** Runs before each call, and after a reboot. */
+	volatile Runnable observer = () -> {
+	};
+
 	private int calls;
 
 	private int faultAt = Integer.MAX_VALUE;
@@ -108,6 +119,7 @@ final class DeployHost implements Engine {
 	}
 
 	private synchronized boolean passes(boolean isChange) {
+		this.observer.run();
 		this.calls += (isChange || !this.crashes) ? 1 : 0;
 		if (this.crashes && this.calls >= this.faultAt) {
 			throw new EngineException(ErrorCode.ENGINE_DOWN, NAME, "The host has crashed");
@@ -129,6 +141,7 @@ final class DeployHost implements Engine {
 			container.withObjectProperty("State").put("Running", runs).put("StartedAt", Instant.now().toString());
 		}
 		checkDatabases();
+		this.observer.run();
 	}
 
 	@Override

@@ -90,6 +90,8 @@ final class Shop {
 
 	final DeployRecovery recovery;
 
+	final ProjectStarts starts;
+
 	Shop(DeployHost host, TestHolds node) {
 		this.host = host;
 		this.node = node;
@@ -115,7 +117,7 @@ final class Shop {
 				new SecretStore(new MemoryMap<Secret>().map, DeployHost.NAME, Clock.systemUTC()));
 		DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, blobs, folders);
 		DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE,
-				mock());
+				host.data.settlement());
 		DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 		ComposeRuns runs = new ComposeRuns();
 		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
@@ -128,6 +130,8 @@ final class Shop {
 		WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
 		this.sequence = new DeploySequence(holds, runs, this.checks, entries, deployed, mock(), planner, rollouts,
 				whole, endings, mock());
+		this.starts = new ProjectStarts(checker, this.checks,
+				new RestoreSequence(this.sequence, entries, deployed, mock(), rollouts, endings, mock(), mock()));
 		this.recovery = new DeployRecovery(this.history, holds, runs, settlement, whole, this.checks, this.store,
 				containers);
 	}
@@ -221,7 +225,9 @@ final class Shop {
 				.map((name) -> String.join(" ", name, version, version, "always true"))
 				.toList());
 		assertThat(this.host.folder).as(when).containsAllEntriesOf(files(version));
-		assertThat(this.host.folder.values()).as("the kept copies at " + when).containsAll(files("1").values());
+		assertThat(Stream.concat(this.host.folder.values().stream(), this.host.data.contents().stream()))
+			.as("the kept copies at " + when)
+			.containsAll(files("1").values());
 		assertThat(Objects.requireNonNull(this.store.find(ID)).files()).as(when)
 			.containsAllEntriesOf(texts(files(version)));
 		assertThat(this.history.of(ID).getFirst().files()).as(when).containsAllEntriesOf(texts(files(version)));
