@@ -41,7 +41,8 @@ class DumpTests {
 	@Test
 	void loadOnTopOfCopiedFilesIsAnErrorUnlessTheyAreLeftOut() {
 		SavedDump dump = new SavedDump("db", "psql", List.of(), List.of("data", "/srv/db"), "");
-		assertThat(DumpCommands.overlap(dump.leaving(List.of("data"))).orElseThrow()).contains("files of /srv/db.", "--leave");
+		assertThat(DumpCommands.overlap(dump.leaving(List.of("data"))).orElseThrow()).contains("files of /srv/db.",
+				"--leave");
 		assertThat(DumpCommands.overlap(dump.leaving(List.of("data", "/srv")))).isEmpty();
 	}
 
