@@ -57,8 +57,7 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 		for (BackupSubject subject : subjects) {
 			boolean isWanted = !unwanted.contains(subject);
 			StoredBackup backup = StoredBackup
-				.choose(all.getOrDefault(subject, List.of()),
-						List.of(snapshot.id(), snapshot.shortId()).contains(at) ? snapshot.shownTime() : at, clock)
+				.choose(all.getOrDefault(subject, List.of()), snapshot.hasId(at) ? snapshot.shownTime() : at, clock)
 				.orElse(null);
 			if (backup != null) {
 				// a job that has died saved no cluster's part after its archives

@@ -10,6 +10,7 @@ import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
@@ -119,8 +120,17 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return this.tags.contains(STARTS);
 	}
 
+	/** Ignores case and outer spaces, as all times of the command do. */
+	private static String normalize(String at) {
+		return at.strip().toLowerCase(Locale.ROOT);
+	}
+
+	boolean hasId(String at) {
+		return isId(at) && this.id.startsWith(normalize(at));
+	}
+
 	static boolean isId(String at) {
-		return at.matches("[0-9a-f]{8}|[0-9a-f]{64}");
+		return normalize(at).matches("[0-9a-f]{8}|[0-9a-f]{64}");
 	}
 
 	String shortId() {
@@ -133,14 +143,15 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
 	/**
 	 * Chooses among the backups of one subject. Only its id chooses an incomplete one.
-	 * @param at {@code latest}, an id, or the latest time. A day counts to its end
+	 * @param text {@code latest}, an id, or the latest time. A day counts to its end
 	 */
-	static Optional<StoredBackup> choose(List<StoredBackup> backups, String at, Clock clock) {
+	static Optional<StoredBackup> choose(List<StoredBackup> backups, String text, Clock clock) {
+		String at = normalize(text);
 		if (isId(at)) {
-			return backups.stream().filter((one) -> one.id().startsWith(at)).findFirst();
+			return backups.stream().filter((one) -> one.hasId(at)).findFirst();
 		}
 		double limit = at.equals("latest") ? Double.MAX_VALUE : Double
-			.parseDouble(TextFormat.epochSeconds("--at", at, clock))
+			.parseDouble(TextFormat.epochSeconds("--at", text, clock))
 				+ (at.matches("today|yesterday|\\d{4}-\\d\\d-\\d\\d") ? Duration.ofDays(1).toSeconds() - 1.0 : 0);
 		Optional<StoredBackup> chosen = backups.stream()
 			.filter((one) -> one.isComplete() && (double) one.time().getEpochSecond() <= limit)

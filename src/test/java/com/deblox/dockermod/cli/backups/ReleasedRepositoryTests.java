@@ -87,8 +87,10 @@ class ReleasedRepositoryTests {
 	void dayIncludesItsNight() {
 		List<StoredBackup> backups = List.of(backup(1, "result=complete"), backup(2, "result=complete"),
 				backup(3, "result=complete"));
-		assertThat(List.of("2026-01-02", "yesterday"))
+		assertThat(List.of("2026-01-02", " 2026-01-02 ", "yesterday", "Yesterday"))
 			.allSatisfy((at) -> assertThat(StoredBackup.choose(backups, at, clockOn(3))).contains(backups.get(1)));
+		assertThat(List.of("TODAY", "Latest"))
+			.allSatisfy((at) -> assertThat(StoredBackup.choose(backups, at, clockOn(3))).contains(backups.get(2)));
 	}
 
 	private static Clock clockOn(int day) {
