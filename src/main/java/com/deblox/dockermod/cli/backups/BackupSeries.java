@@ -82,6 +82,9 @@ final class BackupSeries {
 	}
 
 	private String save(BackupSubject subject, boolean dryRun) {
+		if (!dryRun) {
+			this.destination.checkOpen();
+		}
 		String name = subject.fullName();
 		String file = this.destination.fileOf(subject);
 		try {
@@ -115,6 +118,10 @@ final class BackupSeries {
 
 	/** Where the archives go. */
 	interface Destination {
+
+		/** Fails if it takes no further archive, which ends the series. */
+		default void checkOpen() {
+		}
 
 		String fileOf(BackupSubject subject);
 

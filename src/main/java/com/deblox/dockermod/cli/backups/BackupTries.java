@@ -23,9 +23,12 @@ final class BackupTries {
 
 	private final NightlyClient client;
 
+	private final NightlyLease lease;
+
 	private boolean haveWorked = true;
 
-	BackupTries(NightlyClient client, Repository repository, BackupOutput output) {
+	BackupTries(NightlyClient client, Repository repository, NightlyLease lease, BackupOutput output) {
+		this.lease = lease;
 		this.output = output;
 		this.repository = repository;
 		this.client = client;
@@ -36,7 +39,10 @@ final class BackupTries {
 		Table table = new Table("KIND", "NAME", "TRY");
 		for (StoredBackup backup : backups) {
 			BackupSubject subject = backup.subject();
+			this.lease.confirm();
 			Outcome outcome = outcomeOf(backup);
+			// without the lease, a node may have removed the copy during its try
+			this.lease.confirm();
 			table.row(subject.kind(), subject.fullName(),
 					outcome.result() + (outcome.untried().isEmpty() ? "" : ". " + outcome.untried()));
 			step("The copy of " + subject.fullName() + " is not removed yet", this.client::removeCopies);

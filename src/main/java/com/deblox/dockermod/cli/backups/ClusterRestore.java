@@ -50,7 +50,7 @@ public final class ClusterRestore {
 		this.output = output;
 		this.repository = new Repository(settings, environment, output.err());
 		this.client = client;
-		this.lease = new NightlyLease(client, output.err());
+		this.lease = new NightlyLease(client, environment.clock(), output.err());
 		this.plan = RecoveryPlan.of(this.repository, at, skipped, environment.clock());
 		this.chosenHosts = chosenHosts;
 	}
@@ -212,7 +212,19 @@ public final class ClusterRestore {
 		return pending;
 	}
 
+	private void confirmLease() {
+		try {
+			this.lease.confirm();
+		}
+		catch (CommandException ex) {
+			// a repetition would not print the notes of what is back
+			this.table.print(this.output);
+			throw ex;
+		}
+	}
+
 	private void tryToRestore(StoredBackup backup) {
+		confirmLease();
 		try {
 			restore(backup);
 		}

@@ -20,7 +20,8 @@ import com.deblox.dockermod.cli.ExitStatus;
 
 /**
  * One run of the nightly backup: the archives, the cluster's part, the removal of old
- * backups, and the tries. Each step runs also if the one before has failed.
+ * backups, and the tries. Each step runs also if the one before has failed, as long as
+ * the job has its lease.
  */
 final class NightlyJob implements BackupSeries.Destination {
 
@@ -49,7 +50,7 @@ final class NightlyJob implements BackupSeries.Destination {
 		this.client = client;
 		this.settings = settings;
 		this.repository = new Repository(settings, environment, output.err());
-		this.lease = new NightlyLease(client, output.err());
+		this.lease = new NightlyLease(client, environment.clock(), output.err());
 		this.clock = environment.clock();
 		this.output = output;
 	}
@@ -93,7 +94,7 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	private int save(List<StoredBackup> before) {
 		this.cluster = this.client.expect(true);
-		attempt("The copy of an earlier try is not removed", this.client::removeCopies);
+		step("The copy of an earlier try is not removed", this.client::removeCopies);
 		this.repository.awaitUnlocked();
 		BackupSeries.Result series = series(false);
 		this.errors.addAll(series.errors());
@@ -109,14 +110,14 @@ final class NightlyJob implements BackupSeries.Destination {
 		List<StoredBackup> complete = this.stored.stream()
 			.filter((one) -> one.isComplete() && !awaited.contains(one.subject()))
 			.toList();
-		attempt("The cluster's secrets, tokens and certificates are not saved",
+		step("The cluster's secrets, tokens and certificates are not saved",
 				() -> saveCluster(series, awaited, before));
-		attempt("The old backups are not removed", () -> this.repository.tidy(before));
-		attempt("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
+		step("The old backups are not removed", () -> this.repository.tidy(before));
+		step("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);
 		this.client.reportNight(String.join(". ", this.errors));
 		boolean haveWorked = !this.settings.has(JobSettings.TRY)
-				|| new BackupTries(this.client, this.repository, this.output).run(complete);
+				|| new BackupTries(this.client, this.repository, this.lease, this.output).run(complete);
 		return (this.errors.isEmpty() && haveWorked) ? ExitStatus.SUCCESS
 				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
 	}
@@ -171,6 +172,11 @@ final class NightlyJob implements BackupSeries.Destination {
 		}
 	}
 
+	private void step(String consequence, Runnable step) {
+		this.lease.confirm();
+		attempt(consequence, step);
+	}
+
 	private void attempt(String consequence, Runnable step) {
 		try {
 			step.run();
@@ -183,6 +189,11 @@ final class NightlyJob implements BackupSeries.Destination {
 	private void fail(String error) {
 		this.errors.add(error);
 		this.output.error(error);
+	}
+
+	@Override
+	public void checkOpen() {
+		this.lease.confirm();
 	}
 
 	@Override

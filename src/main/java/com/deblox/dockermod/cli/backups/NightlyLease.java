@@ -1,6 +1,8 @@
 package com.deblox.dockermod.cli.backups;
 
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,11 +16,16 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.LinePrinter;
 
 /**
- * Lets one nightly job, or one restore of the cluster, run at a time.
+ * Lets one nightly job, or one restore of the cluster, run at a time. The work calls
+ * {@link #confirm()} before each step. A step that has begun goes on, under the locks of
+ * restic and the holds of the nodes.
  */
 final class NightlyLease {
 
 	private static final Duration RENEWAL = Duration.ofSeconds(10);
+
+	/** The nodes end a lease this long after its last renewal. */
+	private static final Duration TERM = Duration.ofMinutes(1);
 
 	private static final Duration MAX_WAIT = Duration.ofHours(12);
 
@@ -28,7 +35,14 @@ final class NightlyLease {
 
 	private final LinePrinter err;
 
-	NightlyLease(NightlyClient client, LinePrinter err) {
+	private final Clock clock;
+
+	private volatile Instant renewed = Instant.EPOCH;
+
+	private volatile boolean isTaken;
+
+	NightlyLease(NightlyClient client, Clock clock, LinePrinter err) {
+		this.clock = clock;
 		this.client = client;
 		this.err = err;
 	}
@@ -36,6 +50,7 @@ final class NightlyLease {
 	/** Waits until no other job runs, and keeps the next one waiting during the work. */
 	int holdDuring(IntSupplier work) {
 		acquire();
+		this.renewed = this.clock.instant();
 		try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
 			timer.scheduleWithFixedDelay(this::renew, RENEWAL.toSeconds(), RENEWAL.toSeconds(), TimeUnit.SECONDS);
 			return work.getAsInt();
@@ -59,9 +74,24 @@ final class NightlyLease {
 		}
 	}
 
+	/** Fails unless the work still has the lease. */
+	void confirm() {
+		renew();
+		if (this.isTaken || !this.clock.instant().isBefore(this.renewed.plus(TERM))) {
+			throw new CommandException(ExitStatus.PARTIAL,
+					"This run has ended early, because it lost contact with the cluster, and another backup or restore may have taken over: check the node with 'dockermod doctor', and repeat the command");
+		}
+	}
+
 	private void renew() {
+		Instant asked = this.clock.instant();
 		try {
-			this.client.renewLease(this.holder);
+			if (!this.isTaken && this.client.renewLease(this.holder)) {
+				this.renewed = asked;
+			}
+			else {
+				this.isTaken = true;
+			}
 		}
 		catch (CommandException ex) {
 			// the lease outlasts a restart of the node

@@ -3,9 +3,9 @@ package com.deblox.dockermod.cli.backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ final class BackupHost {
 
 	private final Path home;
 
-	private Instant now = Instant.parse("2026-01-01T03:00:00Z");
+	volatile Instant now = Instant.parse("2026-01-01T03:00:00Z");
 
 	BackupHost(Path home) throws IOException {
 		this.home = home;
@@ -37,14 +37,15 @@ final class BackupHost {
 		this.env.put("DOCKERMOD_NODE", cluster.node.url());
 	}
 
-	void nextNight() {
+	synchronized void nextNight() {
 		this.now = this.now.plus(Duration.ofDays(1));
 	}
 
 	/** Checks the exit status, and returns both outputs. */
 	String run(int status, String words) {
 		this.env.put("NOW", this.now.toString());
-		CommandResult result = CommandResult.with(this.env, Clock.fixed(this.now, ZoneOffset.UTC),
+		InstantSource time = () -> this.now;
+		CommandResult result = CommandResult.with(this.env, time.withZone(ZoneOffset.UTC),
 				(words + " --directory " + this.home).split(" ", -1));
 		assertThat(result.status()).as("%s: %s", words, result).isEqualTo(status);
 		return result.out() + result.err();

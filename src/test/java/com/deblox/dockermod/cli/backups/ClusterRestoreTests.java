@@ -105,6 +105,19 @@ class ClusterRestoreTests {
 	}
 
 	@Test
+	void restoreThatLosesItsLeaseBeginsNoFurtherProject() {
+		this.cluster.isDown = (request) -> {
+			if (request.endsWith("/restore")) {
+				this.cluster.holder = "other";
+			}
+			return false;
+		};
+		assertThat(this.host.run(4, RESTORE)).contains("has ended early").containsPattern("wiki .* restored");
+		assertThat(this.cluster.projects).containsOnlyKeys("wiki");
+		assertThat(this.cluster.awaited).containsExactly("shop");
+	}
+
+	@Test
 	void refusedIngressCostsNoProject() {
 		this.cluster.node.error("/cluster/ingress/hosts", 409, "{\"error\": \"Port 80 is taken\"}");
 		assertThat(this.host.run(4, RESTORE)).contains("Port 80 is taken").containsPattern("ingress .* incomplete");

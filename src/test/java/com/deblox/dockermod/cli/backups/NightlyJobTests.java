@@ -3,12 +3,15 @@ package com.deblox.dockermod.cli.backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,6 +97,46 @@ class NightlyJobTests {
 		assertThat(this.host.run(4, "backups run --try")).contains("The try of shop has failed");
 		assertThat(this.host.backups()).contains("shop,complete,failed", "wiki,complete,worked");
 		assertThat(this.cluster.restored).containsExactly("wiki");
+	}
+
+	@Test
+	void jobThatLosesItsLeaseSavesAndRemovesNothingMore() throws IOException {
+		after("save shop", () -> this.cluster.holder = "other");
+		assertThat(this.host.run(4, "backups run --try")).contains("has ended early");
+		assertThat(this.cluster.steps).containsExactly("save shop", "confirm shop");
+		assertThat(this.host.resticCalls()).noneMatch((call) -> call.matches("(forget|prune).*"));
+		assertThat(this.cluster.nights).singleElement().asString().contains("has ended early");
+	}
+
+	@Test
+	void tryThatLosesItsLeaseHasNoResultAndRemovesNoCopy() {
+		after("try shop", () -> this.cluster.holder = "other");
+		this.host.run(4, "backups run --try");
+		assertThat(this.cluster.steps).endsWith("try shop");
+		assertThat(this.host.backups()).contains("shop,complete,-", "wiki,complete,-");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "59, 0, 3", "60, 4, 2" })
+	void jobWithoutRenewalsGoesOnUntilItsLeaseExpires(int seconds, int status, int backups) {
+		Instant later = this.host.now.plusSeconds(seconds);
+		this.cluster.isDown = (request) -> {
+			boolean isDown = this.cluster.steps.contains("save wiki") && request.endsWith("/lease");
+			if (isDown) {
+				this.host.now = later;
+			}
+			return isDown;
+		};
+		this.host.run(status, "backups run");
+		assertThat(this.host.backups()).hasSize(backups);
+	}
+
+	@Test
+	void dryRunTakesNoLeaseAndSavesNothing() {
+		this.cluster.node.json("/cluster/backups/preview", "{}");
+		assertThat(this.host.run(0, "backups run --dry-run")).contains("2 of 2 backups would be complete");
+		assertThat(this.cluster.node.requests).noneMatch((request) -> request.contains("/lease"));
+		assertThat(this.host.backups()).isEmpty();
 	}
 
 	private void after(String step, Runnable change) {
