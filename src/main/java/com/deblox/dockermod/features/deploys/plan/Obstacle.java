@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -28,6 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record Obstacle(String reason, String remedy) {
 
 	private static final String OVERRIDE = ", or set deploy.update_config.order to start-first if two at once do no harm";
+
+	private static final Obstacle UNCHECKED = new Obstacle("it has no health check", "add one");
 
 	/**
 	 * Finds the first obstacle of a service.
@@ -47,7 +50,7 @@ public record Obstacle(String reason, String remedy) {
 			return found;
 		}
 		return (order == DeployStep.Order.STOP_FIRST) ? of("its update_config asks for stop-first", "remove that line")
-				: findData(service, image).or(() -> findOther(service, image, replicas));
+				: findData(service, image, replicas).or(() -> findOther(service, image, replicas));
 	}
 
 	/** Finds the first obstacle of a service that has no containers yet. */
@@ -81,7 +84,7 @@ public record Obstacle(String reason, String remedy) {
 			.map((port) -> new Obstacle("it publishes the port " + port, "publish it on a proxy instead"));
 	}
 
-	private static Optional<Obstacle> findData(JsonNode service, ImageDetails image) {
+	private static Optional<Obstacle> findData(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
 		Map<String, Boolean> isWritten = new TreeMap<>();
 		image.volumePaths().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
 		service.path("tmpfs")
@@ -90,13 +93,31 @@ public record Obstacle(String reason, String remedy) {
 			.forEach((mount) -> isWritten.put(UnixPaths.clean(ComposeModel.text(mount.path("target"))),
 					List.of("volume", "bind").contains(mount.path("type").asString(""))
 							&& !mount.path("read_only").asBoolean(false)));
-		return isWritten.entrySet()
-			.stream()
-			.filter(Map.Entry::getValue)
-			.findFirst()
-			.flatMap((mount) -> of("it writes to " + mount.getKey(),
-					image.volumePaths().stream().map(UnixPaths::clean).anyMatch(mount.getKey()::equals) ? ""
-							: "add :ro if it only reads there" + OVERRIDE + " (they ruin the files of a database)"));
+		isWritten.values().removeIf((written) -> !written);
+		if (isWritten.isEmpty()) {
+			return Optional.empty();
+		}
+		boolean isOfImage = image.volumePaths().stream().map(UnixPaths::clean).anyMatch(isWritten::containsKey);
+		return of("it writes to " + String.join(" and ", isWritten.keySet()),
+				remedyForData(service, isOfImage, findOther(service, image, replicas).orElse(null)));
+	}
+
+	/**
+	 * Only the user knows what a volume holds, so the remedy names its condition. A known
+	 * database gets none.
+	 * @param other a further obstacle, which start-first would override, too
+	 */
+	private static String remedyForData(JsonNode service, boolean isOfImage, @Nullable Obstacle other) {
+		JsonNode labels = service.path("labels");
+		if (labels.has(Labels.BACKUP) || labels.has(Labels.DUMP)) {
+			return "";
+		}
+		if (!labels.path(Labels.DOMAIN).asString("").isBlank() && (other == null || other.equals(UNCHECKED))) {
+			return ((other != null) ? "add a health check and " : "")
+					+ "set deploy.update_config.order to start-first if it keeps only files such as uploads there, "
+					+ "and no database such as SQLite, which two replicas at once can ruin";
+		}
+		return isOfImage ? "" : "add :ro if it only reads there" + OVERRIDE + " (they ruin the files of a database)";
 	}
 
 	private static Optional<Obstacle> findOther(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
@@ -111,7 +132,7 @@ public record Obstacle(String reason, String remedy) {
 		if (policyOf(service) == ReschedulePolicy.EXCLUSIVE) {
 			return of("its reschedule policy never runs two copies", "use on-node-failure-or-split" + OVERRIDE);
 		}
-		return hasHealthCheck(service, image, replicas) ? Optional.empty() : of("it has no health check", "add one");
+		return hasHealthCheck(service, image, replicas) ? Optional.empty() : Optional.of(UNCHECKED);
 	}
 
 	private static @Nullable ReschedulePolicy policyOf(JsonNode service) {

@@ -47,6 +47,24 @@ class ObstacleTests {
 		assertThat(found).endsWith(reason).matches((text) -> text.isEmpty() == reason.isEmpty());
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			textBlock = """
+					{'labels':{SITE}}                                | set deploy.update_config.order to start-first if it keeps only files such as uploads
+					{'labels':{SITE},'healthcheck':{'disable':true}} | add a health check and set deploy.update_config.order
+					{'labels':{SITE,'dockermod.backup':'sqlite'}}    | ""
+					{'labels':{SITE},'network_mode':'host'}          | ""
+					{}                                               | ""
+					""")
+	void findTellsASiteWithoutAKnownDatabaseHowToStartFirst(String service, String remedy) {
+		ImageDetails image = new ImageDetails(
+				json("{'Config':{'Volumes':{'/a':{},'/b':{}},'Healthcheck':{'Test':['CMD','true']}}}"));
+		Obstacle found = Obstacle.findOfNew(json(service.replace("SITE", "'dockermod.domain':'a.test'")), image)
+			.orElseThrow();
+		assertThat(found.reason()).isEqualTo("it writes to /a and /b");
+		assertThat(found.remedy()).startsWith(remedy).matches((text) -> text.isEmpty() == remedy.isEmpty());
+	}
+
 	@Test
 	void updateConfigReadsTheTimesOfGoAndRefusesEndlessOnes() {
 		assertThat(UpdateConfig
