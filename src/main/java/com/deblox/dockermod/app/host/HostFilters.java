@@ -15,6 +15,7 @@ import com.deblox.dockermod.core.networks.NetworkGuardFilter;
 import com.deblox.dockermod.core.networks.NetworkIdFilter;
 import com.deblox.dockermod.core.networks.SubnetFilter;
 import com.deblox.dockermod.core.networks.TakenPorts;
+import com.deblox.dockermod.core.recreation.EarlyCheckFilter;
 import com.deblox.dockermod.core.recreation.RecordFilter;
 import com.deblox.dockermod.core.rights.LargeAnswers;
 import com.deblox.dockermod.core.rights.RightsFilter;
@@ -76,6 +77,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param failoverFilter upholds the reschedule policies of containers that fail over
  * @param fileSupply writes the files of a compose project that a new container mounts
  * @param records records the request for each new container
+ * @param earlyChecks lets Docker check the health of a deployed container from its start
  * @param logSearch searches the log of a container
  * @param stats measures the containers and the host
  * @param starts brings a failed start into the list of problems
@@ -95,17 +97,17 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 		HistoryFilter history, BackupFilter backups, MoveFilter moves, ComposeFilter compose, SnapshotFilter snapshots,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, LabelWarnings labels,
 		IngressFilter ingress, RightsFilter rights, LimitsFilter limits, HomeFilter homes,
-		FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records, LogSearchFilter logSearch,
-		StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
-		ImagePruneFilter imagePrunes, ImageIdFilter imageIds, ImageExportFilter imageExports,
+		FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records, EarlyCheckFilter earlyChecks,
+		LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
+		ImageTagFilter imageTags, ImagePruneFilter imagePrunes, ImageIdFilter imageIds, ImageExportFilter imageExports,
 		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.backups, this.moves,
 				this.compose, this.snapshots, this.recreation, this.files, this.builds, this.index, this.labels,
 				this.ingress, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records,
-				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
-				this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
+				this.earlyChecks, this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags,
+				this.imagePrunes, this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -66,6 +66,12 @@ public final class Labels {
 	 */
 	public static final String EDITED = "dockermod.edited";
 
+	/**
+	 * Marks a container of a deploy, and has the times that its host has added to its
+	 * health check, as JSON.
+	 */
+	public static final String EARLY_CHECKS = "dockermod.early-checks";
+
 	/** The ids of the secrets' versions that a container has, separated by commas. */
 	public static final String SECRETS = "dockermod.secrets";
 

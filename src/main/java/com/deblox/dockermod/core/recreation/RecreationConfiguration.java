@@ -31,6 +31,11 @@ class RecreationConfiguration {
 		return new RecordFilter(self, records, maintenance::flushSoon);
 	}
 
+	@Bean
+	EarlyCheckFilter earlyCheckFilter() {
+		return new EarlyCheckFilter();
+	}
+
 	/** Whether this node runs in the container with an id. */
 	@Bean(defaultCandidate = false)
 	Predicate<String> runsNode() {

@@ -169,6 +169,8 @@ public final class SpecDiff {
 
 	private static Map<SpecValue, JsonNode> valuesOf(ContainerDetails container) {
 		Map<SpecValue, JsonNode> values = valuesOf(container.config(), container.hostConfig());
+		EarlyChecks.addedTo(container.config())
+			.forEach((field) -> values.remove(new SpecValue(EarlyChecks.HEALTHCHECK, field)));
 		for (MountPoint mount : container.mounts().toList()) {
 			ObjectNode value = JsonNodeFactory.instance.objectNode()
 				.put("Type", mount.type())

@@ -16,23 +16,18 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Starts a container, and waits until it is healthy, or has run for ten seconds if it has
- * no health check. A user's container has at most the time of {@link UserWaits}.
+ * no health check. One with early checks must also pass its {@linkplain Probations
+ * probation}. A user's container has at most the time of {@link UserWaits}.
  */
 public final class StartupCheck {
 
 	/** Long enough for a program to notice that its configuration is wrong. */
-	private static final Duration PROBATION = Duration.ofSeconds(10);
+	static final Duration PROBATION = Duration.ofSeconds(10);
 
 	private static final Duration INTERVAL = Duration.ofMillis(250);
-
-	/** Docker's defaults for a health check. */
-	private static final Duration CHECK = Duration.ofSeconds(30);
-
-	private static final int RETRIES = 3;
 
 	private static final Duration RESERVE = Duration.ofMinutes(1);
 
@@ -49,13 +44,36 @@ public final class StartupCheck {
 
 	private final Duration limitOfUsers;
 
+	private final Probations probations;
+
+	private final boolean endsWhenHealthy;
+
 	public StartupCheck(EngineClient client) {
 		this(client, UserWaits.LONGEST);
 	}
 
 	StartupCheck(EngineClient client, Duration limitOfUsers) {
+		this(client, limitOfUsers, new Probations(), false);
+	}
+
+	private StartupCheck(EngineClient client, Duration limitOfUsers, Probations probations, boolean endsWhenHealthy) {
 		this.client = client;
 		this.limitOfUsers = limitOfUsers;
+		this.probations = probations;
+		this.endsWhenHealthy = endsWhenHealthy;
+	}
+
+	/**
+	 * Returns a check that does not wait for the end of a probation, so that other
+	 * containers can start meanwhile.
+	 */
+	public StartupCheck untilHealthy() {
+		return new StartupCheck(this.client, this.limitOfUsers, this.probations, true);
+	}
+
+	/** Returns a check that shares its probations with other checks. */
+	public StartupCheck with(Probations shared) {
+		return new StartupCheck(this.client, this.limitOfUsers, shared, this.endsWhenHealthy);
 	}
 
 	/**
@@ -116,12 +134,13 @@ public final class StartupCheck {
 		while (true) {
 			ContainerDetails container = this.client.inspect(id);
 			String health = container.health();
-			if (!container.hasProcess() || container.restartCount() > restarts || health.equals("unhealthy")) {
+			if (!container.hasProcess() || container.restartCount() > restarts
+					|| new EarlyChecks(container).isUnhealthy()) {
 				return failed(container);
 			}
 			long waited = System.nanoTime() - began;
 			boolean hasCheck = !health.isEmpty() && !health.equals("none");
-			if (hasCheck ? health.equals("healthy") : waited >= PROBATION.toNanos()) {
+			if (hasCheck ? health.equals("healthy") && hasPassed(container) : waited >= PROBATION.toNanos()) {
 				return null;
 			}
 			Failure late = hasCheck ? findTimeout(container, Duration.ofNanos(waited), limit) : null;
@@ -132,8 +151,13 @@ public final class StartupCheck {
 		}
 	}
 
+	private boolean hasPassed(ContainerDetails healthy) {
+		this.probations.begin(healthy);
+		return this.endsWhenHealthy || this.probations.advance(healthy, this.client);
+	}
+
 	private @Nullable Failure findTimeout(ContainerDetails container, Duration waited, Duration limit) {
-		if (waited.toNanos() > longest(container.config().path("Healthcheck")) || waited.compareTo(limit) > 0) {
+		if (waited.toNanos() > longest(new EarlyChecks(container)) || waited.compareTo(limit) > 0) {
 			return failed(container);
 		}
 		if (UserWaits.applyTo(container) && waited.compareTo(this.limitOfUsers) > 0) {
@@ -149,15 +173,9 @@ public final class StartupCheck {
 	 * After this many nanoseconds, Docker has decided whether a container is healthy. The
 	 * product can be too large for a {@code long}.
 	 */
-	private static double longest(JsonNode check) {
-		int retries = check.path("Retries").asInt(0);
-		double checks = ((retries > 0) ? retries : RETRIES) + 1.0;
-		return check.path("StartPeriod").asDouble(0)
-				+ (nanos(check.path("Interval")) + nanos(check.path("Timeout"))) * checks + RESERVE.toNanos();
-	}
-
-	private static double nanos(JsonNode time) {
-		return (time.asDouble(0) > 0) ? time.asDouble(0) : CHECK.toNanos();
+	private static double longest(EarlyChecks check) {
+		return check.startPeriod() + ((double) check.time("Interval") + check.time("Timeout")) * (check.retries() + 1.0)
+				+ RESERVE.toNanos();
 	}
 
 	/** Returns the last lines that a container wrote, as far as its daemon has them. */

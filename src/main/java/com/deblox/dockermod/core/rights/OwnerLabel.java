@@ -26,8 +26,8 @@ final class OwnerLabel {
 	 * the user. The last three count only between containers of the same owner.
 	 */
 	private static final Set<String> OF_NODES = Set.of(RequestId.LABEL, Labels.HOME, Labels.NETWORK_ID,
-			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.SECRETS, Labels.RUN, Labels.FAILOVER,
-			Labels.LINEAGE, Labels.REPLACES);
+			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.EARLY_CHECKS, Labels.SECRETS, Labels.RUN,
+			Labels.FAILOVER, Labels.LINEAGE, Labels.REPLACES);
 
 	/** They may also set {@link SiteLabels}, which count only for a granted domain. */
 	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.BACKUP, Labels.BACKUP_LEAVE, Labels.TRY,

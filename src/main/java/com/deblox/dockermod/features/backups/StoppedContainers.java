@@ -124,7 +124,7 @@ final class StoppedContainers {
 							+ " while the backup had stopped it: check that its service runs.");
 				}
 				else if (helper.label(Labels.STOPPED).contains(id + AWAITED)) {
-					new StartupCheck(host.client()).await(id);
+					new StartupCheck(host.client()).untilHealthy().await(id);
 				}
 			}
 			catch (DaemonError ex) {

@@ -122,7 +122,7 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 					started.add(member);
 				}
 				if (member.awaited() && started.contains(member)) {
-					attempt(host, member, warn, () -> startup.await(reference.apply(member)));
+					attempt(host, member, warn, () -> startup.untilHealthy().await(reference.apply(member)));
 				}
 			});
 		}

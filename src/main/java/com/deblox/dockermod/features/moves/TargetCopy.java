@@ -93,12 +93,13 @@ record TargetCopy(DataHost host, MoveJournal journal) {
 	 * @throws DaemonError if one does not run
 	 */
 	void start(Runnable whenStarted) {
+		StartupCheck check = new StartupCheck(this.host.client());
 		for (List<MoveJournal.Member> level : MoveJournal.levels(this.journal.members())) {
 			forEach(level, MoveJournal.Member::runs, (member) -> this.host.client().start(member.name()));
-			forEach(level, MoveJournal.Member::awaited, this::await);
+			forEach(level, MoveJournal.Member::awaited, (member) -> await(member, check.untilHealthy()));
 		}
 		whenStarted.run();
-		forEach(this.journal.members(), MoveJournal.Member::well, this::await);
+		forEach(this.journal.members(), MoveJournal.Member::well, (member) -> await(member, check));
 	}
 
 	private static void forEach(List<MoveJournal.Member> members, Predicate<MoveJournal.Member> test,
@@ -113,11 +114,11 @@ record TargetCopy(DataHost host, MoveJournal journal) {
 		});
 	}
 
-	private void await(MoveJournal.Member member) {
+	private void await(MoveJournal.Member member, StartupCheck check) {
 		EngineClient client = this.host.client();
 		for (int attempt = 1;; attempt++) {
 			try {
-				new StartupCheck(client).await(member.name());
+				check.await(member.name());
 				return;
 			}
 			catch (DaemonError ex) {

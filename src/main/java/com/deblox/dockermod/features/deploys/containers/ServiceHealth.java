@@ -28,6 +28,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.recreation.EarlyChecks;
+import com.deblox.dockermod.core.recreation.Probations;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
@@ -112,12 +114,23 @@ public final class ServiceHealth {
 	 * @throws DeployFailure with the last lines of the log
 	 */
 	public void await(List<ContainerSummary> rows, RunOutput progress) {
+		await(rows, new Probations(), false, progress);
+	}
+
+	/**
+	 * Waits as a part of a rollout.
+	 * @param endsWhenHealthy whether a later wait ends the probations
+	 */
+	public void await(List<ContainerSummary> rows, Probations probations, boolean endsWhenHealthy, RunOutput progress) {
+		StartupCheck whole = new StartupCheck(this.client).with(probations);
+		StartupCheck check = endsWhenHealthy ? whole.untilHealthy() : whole;
 		long began = System.nanoTime();
 		ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("health").factory());
 		try {
 			CompletionService<Boolean> results = new ExecutorCompletionService<>(threads);
 			for (ContainerSummary row : rows) {
-				Future<Boolean> _ = results.submit(() -> await(row, began, progress), true);
+				String waiting = probations.isOpen(row.id()) ? "Checking that it stays healthy" : "Waiting";
+				Future<Boolean> _ = results.submit(() -> await(row, check, waiting, began, progress), true);
 			}
 			for (int i = 0; i < rows.size(); i++) {
 				Future<Boolean> result = results.poll(left(this.limit.plus(RESERVE), began).toMillis(),
@@ -142,7 +155,7 @@ public final class ServiceHealth {
 		}
 	}
 
-	private void await(ContainerSummary row, long began, RunOutput progress) {
+	private void await(ContainerSummary row, StartupCheck check, String waiting, long began, RunOutput progress) {
 		String id = row.id();
 
 		ContainerDetails container = this.client.inspect(id);
@@ -150,12 +163,13 @@ public final class ServiceHealth {
 		if (isKept && container.restartCount() == 0 && container.isRunning() && !container.hasHealth()) {
 			return;
 		}
-		progress.print(row.name(), "Waiting");
-		StartupCheck.Failure failure = findFailure(id, isKept ? container.restartCount() : 0, began);
+		progress.print(row.name(), waiting);
+		StartupCheck.Failure failure = check.findFailure(id, isKept ? container.restartCount() : 0,
+				left(this.limit, began));
 		while (failure != null && (isRestarted(failure.container()) || (!isKept && mayBeStarting(failure.container())))
 				&& left(this.restarts, began).isPositive()) {
 			this.client.pause(INTERVAL);
-			failure = findFailure(id, this.client.inspect(id).restartCount(), began);
+			failure = check.findFailure(id, this.client.inspect(id).restartCount(), left(this.limit, began));
 		}
 		if (failure != null && !hasCompleted(failure.container())) {
 			progress.print(row.name(), "Failed");
@@ -167,10 +181,6 @@ public final class ServiceHealth {
 
 	private static String stateOf(ContainerDetails container) {
 		return container.hasHealth() ? "Healthy" : "Running";
-	}
-
-	private StartupCheck.@Nullable Failure findFailure(String id, int restartsSoFar, long began) {
-		return new StartupCheck(this.client).findFailure(id, restartsSoFar, left(this.limit, began));
 	}
 
 	/**
@@ -206,7 +216,7 @@ public final class ServiceHealth {
 
 	private static boolean isRestarted(ContainerDetails container) {
 		return container.isRestarting()
-				|| (container.isRunning() && container.restartCount() > 0 && !container.health().equals("unhealthy"));
+				|| (container.isRunning() && container.restartCount() > 0 && !new EarlyChecks(container).isUnhealthy());
 	}
 
 	/**
@@ -214,8 +224,8 @@ public final class ServiceHealth {
 	 * start.
 	 */
 	private static boolean mayBeStarting(ContainerDetails container) {
-		return container.hasProcess() && container.health().equals("unhealthy")
-				&& container.config().path("Healthcheck").path("StartPeriod").asLong(0) == 0;
+		EarlyChecks checks = new EarlyChecks(container);
+		return container.hasProcess() && checks.isUnhealthy() && !checks.hasOwnStartPeriod();
 	}
 
 	private static boolean hasCompleted(ContainerDetails container) {
@@ -236,7 +246,8 @@ public final class ServiceHealth {
 			// Docker forgets the exit code when it starts the container again
 			reason = (container.isRestarting() ? reason : "it has exited") + ", and Docker keeps restarting it";
 		}
-		else if (container.isRunning() && container.health().equals("starting")) {
+		else if (container.isRunning() && container.health().equals("starting")
+				&& !new EarlyChecks(container).isUnhealthy()) {
 			reason = "it is not healthy yet, and the node waits no longer. Apply the files again to wait once more";
 		}
 		// a rollback removes the container, and the cause can stand before a long stack

@@ -27,6 +27,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.LostReplicas;
+import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -125,6 +126,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
 			}
 		}
+		EarlyChecks.request(spec);
 		AnonymousVolumes.restore(this.template.formerVolumes(), spec);
 		ContainerDetails old = slot.old();
 		if (old != null) {

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.recreation.Probations;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ServiceHealth;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
@@ -48,6 +49,8 @@ final class RolloutState {
 	private final Set<String> started = ConcurrentHashMap.newKeySet();
 
 	private final Set<String> proved = ConcurrentHashMap.newKeySet();
+
+	private final Probations probations = new Probations();
 
 	/** The hosts of the new containers, which the index may not show yet. */
 	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
@@ -154,13 +157,26 @@ final class RolloutState {
 
 	/** Waits until containers are healthy, have run for a while, or have ended well. */
 	void await(Collection<String> ids) {
+		await(ids, false);
+	}
+
+	/** As {@link #await}, but leaves the end of their probations to a later wait. */
+	void awaitHealthy(Collection<String> ids) {
+		await(ids, true);
+	}
+
+	boolean isOnProbation(String id) {
+		return this.probations.isOpen(id);
+	}
+
+	private void await(Collection<String> ids, boolean endsWhenHealthy) {
 
 		List<ContainerSummary> rows = list(ids);
 		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(rows.stream()
 			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)))
 			.filter((row) -> !this.proved.contains(row.id()) || !isWell(row))
-			.toList(), this.run.progress());
-		this.proved.addAll(ids);
+			.toList(), this.probations, endsWhenHealthy, this.run.progress());
+		ids.stream().filter((id) -> !isOnProbation(id)).forEach(this.proved::add);
 	}
 
 	List<ContainerSummary> list(Collection<String> ids) {

@@ -157,6 +157,10 @@ final class ServiceRollout {
 				this.sites.awaitRequests(this.arrival, this.name, ids);
 			}
 			monitor(created, config.monitor());
+			// keep the old replicas that still serve, unless that delays another service
+			if (!group.contains(replicas.getLast()) || (startsFirst && !isAwaited())) {
+				endProbation(ids);
+			}
 			if (startsFirst) {
 				this.old.handOver(group, created);
 			}
@@ -167,6 +171,30 @@ final class ServiceRollout {
 		if (!this.isJob && config.order() == null) {
 			this.clients.replaced(this.step);
 		}
+	}
+
+	/** Whether the plan changes a service that depends on this one. */
+	private boolean isAwaited() {
+		return this.run.plan()
+			.steps()
+			.stream()
+			.filter((other) -> !other.is(Action.KEEP, Action.WAIT, Action.REMOVE))
+			.flatMap((other) -> this.model.dependencies(other.service()).stream())
+			.anyMatch((one) -> one.service().equals(this.name));
+	}
+
+	private void endProbation(List<String> ids) {
+		if (ids.stream().anyMatch(this.state::isOnProbation)) {
+			this.state.await(ids);
+			checkProbations();
+		}
+	}
+
+	/**
+	 * A wait accepts the exit code 0, but the successor of a working replica must run.
+	 */
+	private void checkProbations() {
+		watch(this.proved.stream().filter((one) -> this.state.isOnProbation(one.id())).toList(), Duration.ZERO);
 	}
 
 	private boolean lendsNetwork() {
@@ -192,6 +220,7 @@ final class ServiceRollout {
 	 * missed a service that was being replaced.
 	 */
 	void checkAgain() {
+		checkProbations();
 		this.sites.awaitRequests(this.arrival, this.name, this.unreached);
 		List<ContainerDetails> restarted = this.proved.stream()
 			.flatMap((first) -> Stream.of(this.client.inspect(first.id()))
@@ -298,7 +327,7 @@ final class ServiceRollout {
 				}
 			}
 		}
-		this.state.await(ids);
+		this.state.awaitHealthy(ids);
 	}
 
 }

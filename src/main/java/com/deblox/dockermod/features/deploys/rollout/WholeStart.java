@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -135,7 +136,7 @@ public final class WholeStart {
 	private EngineResponse pass(EngineRequest request, Engine next) {
 		try {
 			boolean isCreate = request.operation().name().equals("POST /containers/create");
-			EngineResponse response = next.execute(isCreate ? withVolumes(request)
+			EngineResponse response = next.execute(isCreate ? complete(request)
 				.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id()))) : request);
 			if (isCreate && !response.isError()) {
 				this.hosts.add(response.node());
@@ -163,8 +164,9 @@ public final class WholeStart {
 		return this.isRefused;
 	}
 
-	private EngineRequest withVolumes(EngineRequest create) {
+	private EngineRequest complete(EngineRequest create) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
+		EarlyChecks.request(spec);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
 		return create.withBody(JsonMapper.shared().writeValueAsBytes(spec));
 	}

@@ -27,6 +27,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.projects.Sharing;
+import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.deploys.containers.ServiceHealth;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -60,7 +61,8 @@ final class DeployRollback {
 	private final List<String> unwell = new CopyOnWriteArrayList<>();
 
 	/**
-	 * The old containers that did not run at once. They may need one that starts later.
+	 * The old containers that did not run at once, and may need one that starts later,
+	 * and those whose probation is still to come.
 	 */
 	private final List<ContainerDetails> late = new CopyOnWriteArrayList<>();
 
@@ -243,7 +245,8 @@ final class DeployRollback {
 			if (mustBeWell) {
 				this.health.accept(old);
 			}
-			else if (new StartupCheck(this.client).findFailure(old.id(), 0, ServiceHealth.LIMIT) != null) {
+			else if (new StartupCheck(this.client).untilHealthy().findFailure(old.id(), 0, ServiceHealth.LIMIT) != null
+					|| new EarlyChecks(old).areOn()) {
 				this.late.add(old);
 			}
 		}
