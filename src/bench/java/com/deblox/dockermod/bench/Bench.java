@@ -40,9 +40,9 @@ final class Bench {
 			NetworkMeasurements.speed(), NetworkMeasurements.names(), NetworkMeasurements.outages(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
 			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
-			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), IngressMeasurement.create(),
-			BuildMeasurement.create(), BackupMeasurement.create(), FailoverMeasurement.create(),
-			DeployImageMeasurement.create("classic", "plain"),
+			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), DeployWaitMeasurements.chain(),
+			DeployWaitMeasurements.downtime(), IngressMeasurement.create(), BuildMeasurement.create(),
+			BackupMeasurement.create(), FailoverMeasurement.create(), DeployImageMeasurement.create("classic", "plain"),
 			DeployImageMeasurement.create("containerd", "containerd-store"));
 
 	private Bench() {

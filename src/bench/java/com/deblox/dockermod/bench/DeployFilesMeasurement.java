@@ -27,7 +27,7 @@ final class DeployFilesMeasurement {
 			    command: sleep 1000
 			    stop_signal: SIGKILL
 			    network_mode: none
-			    healthcheck: {test: 'ls /site/0/0', interval: 500ms}
+			    healthcheck: {test: 'ls /site/0/0', interval: 5s}
 			    volumes: ['./site:/site:ro']
 			""";
 

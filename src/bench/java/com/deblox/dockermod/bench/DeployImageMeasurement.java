@@ -26,7 +26,7 @@ final class DeployImageMeasurement {
 			    command: sleep 100000
 			    stop_signal: SIGKILL
 			    deploy: {replicas: 3}
-			    healthcheck: {test: 'true', interval: 1s}
+			    healthcheck: {test: 'true'}
 			networks: {default: {labels: {dockermod.placement: spread}}}
 			""";
 

@@ -40,7 +40,7 @@ final class DeployMeasurement {
 			    deploy: {replicas: 3}
 			    environment: {VERSION: '${VERSION}'}
 			    configs: [{source: web, target: /etc/nginx/conf.d/default.conf}]
-			    healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 1s}
+			    healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 10s}
 			    labels: {traefik.enable: true, traefik.http.routers.web.rule: 'PathPrefix(`/`)'}
 			  nginx:
 			    image: nginx:1.29-alpine

@@ -29,7 +29,7 @@ final class DeploySpeedMeasurement {
 			    stop_signal: SIGKILL
 			    deploy: {replicas: 3}
 			    environment: {VERSION: 'NUMBER'}
-			    healthcheck: {test: 'true', interval: 1s}
+			    healthcheck: {test: 'true', interval: 5s}
 			""";
 
 	private DeploySpeedMeasurement() {
