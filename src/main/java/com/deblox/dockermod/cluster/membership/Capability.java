@@ -17,23 +17,7 @@ import com.hazelcast.config.MemberAttributeConfig;
  */
 public enum Capability {
 
-	/** It reports the domains of its containers, and can be an ingress host. */
-	INGRESS,
-
-	/** It stores the snapshots of mounted files, and mounts them. */
-	SNAPSHOTS,
-
-	/** It stores secrets, and gives them to the containers of a deploy. */
-	SECRETS,
-
-	/** It takes holds for its changes, and lets another node deploy in its place. */
-	HOLDS,
-
-	/** It reports the middlewares of its containers, and gives them to its proxy. */
-	MIDDLEWARES,
-
-	/** It can restore a project under another name. */
-	RESTORE_COPIES,
+	
 
 	/**
 	 * It knows the labels that name a database, and the mounts to leave out of a backup.

@@ -220,14 +220,7 @@ public final class Nodes {
 			.toList();
 	}
 
-	/**
-	 * Whether a node lacked a capability when this process last met it, also if it is
-	 * lost now.
-	 */
-	public boolean lackedLast(NodeName name, Capability capability) {
-		Member last = this.lastMembers.get(name.value());
-		return last != null && !Capability.of(last).contains(capability);
-	}
+	
 
 	/** Gets the address at which a member accepts streams from other nodes. */
 	public static InetSocketAddress streamAddress(Member member) {

@@ -7,8 +7,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -35,7 +33,7 @@ public final class Holds {
 
 	private final Nodes nodes;
 
-	private volatile Supplier<Stream<HoldRecord>> ofOlderNodes = Stream::empty;
+	
 
 	private volatile Predicate<HoldRecord> isSettled = (hold) -> false;
 
@@ -44,10 +42,7 @@ public final class Holds {
 		this.nodes = nodes;
 	}
 
-	/** Sets what finds the changes of the nodes that write no holds. */
-	public void includeOlderNodes(Supplier<Stream<HoldRecord>> holds) {
-		this.ofOlderNodes = holds;
-	}
+	
 
 	/**
 	 * Sets what knows that others have ended the change of a lost node, which cannot free
@@ -78,7 +73,7 @@ public final class Holds {
 
 	/** Refuses as {@link #take} would, and takes nothing. */
 	public void checkFree(ProjectChange change) {
-		all().filter((other) -> blocks(other, change) && patience(other, change).isZero())
+		this.store.all().filter((other) -> blocks(other, change) && patience(other, change).isZero())
 			.findFirst()
 			.ifPresent((other) -> {
 				throw refusal(other, change);
@@ -87,7 +82,7 @@ public final class Holds {
 
 	/** Refuses a change that takes no hold, while one of a kind has its things. */
 	public void checkFreeOf(ProjectChange.Kind kind, ProjectChange change) {
-		all().filter((other) -> other.change().kind() == kind && blocks(other, change))
+		this.store.all().filter((other) -> other.change().kind() == kind && blocks(other, change))
 			.findFirst()
 			.ifPresent((other) -> {
 				throw refusal(other, change);
@@ -97,7 +92,7 @@ public final class Holds {
 	/** Whether a change of a project runs, or has yet to be settled. */
 	public boolean isChanging(String owner, String project) {
 		HoldScope scope = HoldScope.project(owner, project, HoldScope.ANYWHERE);
-		return all().anyMatch((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
+		return this.store.all().anyMatch((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
 				&& hold.change().scopes().stream().anyMatch(scope::overlaps));
 	}
 
@@ -145,15 +140,13 @@ public final class Holds {
 
 	/** Reads each record once, because one that waits can begin to run at any moment. */
 	private List<HoldRecord> obstacles(Hold hold, HoldRecord.State idle) {
-		return all().filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
+		return this.store.all().filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
 			.filter((other) -> blocks(other, hold.change()) || (other.state() == idle && other.since() < hold.since()
 					&& isPresent(other) && other.change().overlaps(hold.change())))
 			.toList();
 	}
 
-	private Stream<HoldRecord> all() {
-		return Stream.concat(this.store.all(), this.ofOlderNodes.get());
-	}
+	
 
 	private boolean blocks(HoldRecord other, ProjectChange change) {
 		return stateOf(other).filter((host) -> other.blocks(change, host)).isPresent();

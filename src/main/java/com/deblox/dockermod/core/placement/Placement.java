@@ -11,7 +11,6 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
@@ -301,12 +300,6 @@ public final class Placement implements MeterBinder {
 
 	/** An older node would serve a domain without its password. */
 	private void checkVersions(CreateOrder order) {
-		boolean hasMiddlewares = !order.spec().path("Labels").path(Labels.MIDDLEWARES).asString("").isBlank();
-		List<NodeName> older = (hasMiddlewares && !order.caller().equals(Caller.NODE))
-				? this.nodes.lacking(Capability.MIDDLEWARES) : List.of();
-		if (!older.isEmpty()) {
-			throw NodeCalls.older(older.getFirst(), "ignores the label " + Labels.MIDDLEWARES);
-		}
 		SiteLabels.findOption(order.spec().path("Labels").propertyNames())
 			.filter((label) -> !order.caller().equals(Caller.NODE))
 			.ifPresent((label) -> this.nodes.all()

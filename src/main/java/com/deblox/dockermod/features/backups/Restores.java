@@ -41,10 +41,6 @@ public record Restores(Cluster cluster, RoleRights rights) {
 			RequestContext context) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
-		if (choice.copy() != null) {
-			this.cluster.node(target.value())
-				.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
-		}
 		if (choice.skipped().contains(BackupTrailer.SKIP_AS_NEEDED)) {
 			this.cluster.node(target.value()).require(Capability.BACKUP_TRIES, "cannot try a nightly backup");
 		}

@@ -1,13 +1,7 @@
 package com.deblox.dockermod.features.compose;
 
-import java.util.List;
-
 import com.deblox.dockermod.base.docker.MountFeature;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Node;
-import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.NetworkDefinition;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -47,24 +41,11 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 	/**
 	 * Finds a host that cannot mount the files.
 	 * @param mayLeave whether containers can run on other hosts than this one
-	 * @param needed what each of the nodes must be able to do, if anything
 	 * @return the reason, with the name of the node, or {@code null}
 	 */
-	@Nullable String findObstacle(boolean mayLeave, @Nullable Capability needed) {
-		NodeName self = this.cluster.self();
-		List<Node> nodes = this.cluster.nodes()
-			.stream()
-			.filter((node) -> mayLeave || node.name().equals(self))
-			.toList();
-		for (Node node : nodes) {
-			if (MountFeature.SUBPATH.isMissingIn(node.engine())) {
-				return node.name() + " has a Docker before version 26";
-			}
-		}
-		return nodes.stream()
-			.filter((node) -> needed != null && node.state() == NodeState.UP && node.lacks(needed))
-			.map((node) -> node.name() + " has an older version of DockerMod")
-			.findFirst()
+	@Nullable String findObstacle(boolean mayLeave) {
+return this.cluster.nodes().stream().filter((node) -> mayLeave || node.name().equals(this.cluster.self()))
+.filter((node) -> MountFeature.SUBPATH.isMissingIn(node.engine())).map((node) -> node.name() + " has a Docker before version 26").findFirst()
 			.orElse(null);
 	}
 

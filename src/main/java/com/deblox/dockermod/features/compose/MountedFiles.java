@@ -18,7 +18,6 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
@@ -95,8 +94,7 @@ final class MountedFiles {
 		});
 		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
 		boolean mountsFolder = uses.stream().anyMatch((use) -> !this.files.containsKey(use.source()));
-		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
-				!this.secrets.isEmpty() ? Capability.SECRETS : !this.snapshots.isEmpty() ? Capability.SNAPSHOTS : null);
+		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave));
 		if (obstacle != null && mountsFolder) {
 			throw BadRequests
 				.badRequest("The project mounts a secret of the cluster, a folder or a file that is no small text, and "

@@ -4,15 +4,12 @@ import java.time.Duration;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.ProjectChange;
@@ -20,16 +17,13 @@ import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
-import com.deblox.dockermod.features.secrets.SecretStore;
-import com.deblox.dockermod.features.secrets.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a request for a project to the node that does the work: to its home, or for a
  * deploy to a substitute while the home is unavailable or full.
  */
-record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployHolds holds, DeployTurns turns,
-		SecretStore secrets) {
+record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployTurns turns) {
 
 	static final String NO_DEPLOYS = "cannot deploy a project";
 
@@ -58,18 +52,6 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 			byte @Nullable [] body, RequestContext context) {
 		Node home = this.cluster.node(project.node());
 		NodeName runner = (verb == ComposeVerb.DOWN) ? home.name() : this.places.runnerOf(project, context.caller());
-		if (!runner.equals(home.name()) && this.nodes.lackedLast(home.name(), Capability.HOLDS)) {
-			throw new EngineException(ErrorCode.NODE_LOST, home.name(), home.name()
-					+ " is unavailable, and has an older version of DockerMod, which "
-					+ "would undo the deploy of another node: bring it back, or use 'docker compose up -d' through a node");
-		}
-		if (verb.needsSecrets() && !this.secrets.of(project.owner(), project.name()).isEmpty()) {
-			home.require(Capability.SECRETS, Secrets.LACK);
-		}
-		boolean takesHold = !home.lacks(Capability.HOLDS);
-		if (!takesHold && verb.changesProject()) {
-			this.holds.checkFree(project, ProjectChange.Kind.DEPLOY, turn, context);
-		}
 		DockerPath path = verb.path()
 			.with("to", to)
 			.with("turn", turn)
@@ -79,7 +61,7 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 					(verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE);
 		}
 		finally {
-			if (turn != null && takesHold) {
+			if (turn != null ) {
 				this.turns.end(turn);
 			}
 		}

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
@@ -10,7 +9,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
@@ -49,7 +47,6 @@ final class DeployHolds {
 		this.places = places;
 		this.history = history;
 		this.claims = claims;
-		holds.includeOlderNodes(this::ofOlderNodes);
 		holds.ignoreSettled(this::isSettled);
 	}
 
@@ -142,15 +139,6 @@ final class DeployHolds {
 				.anyMatch((later) -> later.number() > deploy.number()));
 	}
 
-	/** An older home refuses a second deploy itself, but knows no other changes. */
-	private Stream<HoldRecord> ofOlderNodes() {
-		return this.history.unfinished()
-			.stream()
-			.filter((deploy) -> this.cluster.nodes()
-				.stream()
-				.anyMatch((node) -> node.name().value().equals(deploy.runner()) && node.lacks(Capability.HOLDS)))
-			.map((deploy) -> new HoldRecord(deploy.runner(), 0, changeOf(deploy), HoldRecord.State.INTERRUPTED,
-					deploy.began(), 0, ""));
-	}
+	
 
 }

@@ -15,11 +15,8 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
@@ -30,7 +27,6 @@ import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
-import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -39,7 +35,6 @@ import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.SecretName;
 import com.deblox.dockermod.features.secrets.Secrets;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -222,16 +217,6 @@ public final class Projects implements Secrets.Deployments {
 		if (draft.length > LONGEST_BODY) {
 			throw ProjectDraft.tooLarge();
 		}
-		StoredProject stored = this.store.find(project);
-		if (stored != null && verb.usesStoredFiles() && this.cluster.node(project.node()).lacks(Capability.HOLDS)
-				&& !DeployOptions.of(stored.files()).outside().isEmpty()) {
-			throw NodeCalls.older(new NodeName(project.node()), "would ignore the files above the project's folder");
-		}
-		if (stored != null && verb.usesStoredFiles()
-				&& Stream.concat(Stream.of(stored.files()), this.history.of(project).stream().map(Deploy::files))
-					.anyMatch((files) -> !DeployOptions.of(files).snapshots().isEmpty())) {
-			this.cluster.node(project.node()).require(Capability.SNAPSHOTS, Snapshots.LACK);
-		}
 		return this.dispatch.send(project, verb, to, turn, (draft.length > 0) ? draft : null, target.context());
 	}
 
@@ -244,17 +229,9 @@ public final class Projects implements Secrets.Deployments {
 				? new ProjectId(project.name(), project.owner(), this.cluster.self().value()) : project;
 	}
 
-	/**
-	 * Returns the node that will deploy a project. An older node would drop its
-	 * snapshots, so the cluster must have none.
-	 */
-	NodeName receiverOfBlobs(Target target) {
-		ProjectId project = findForDeploy(target);
-		this.cluster.nodes()
-			.stream()
-			.filter((node) -> node.state() == NodeState.UP)
-			.forEach((node) -> node.require(Capability.SNAPSHOTS, Snapshots.LACK));
-		return this.places.runnerOf(project, target.context().caller());
+	/** Returns the node that will deploy a project. */
+NodeName receiverOfBlobs(Target target) {
+return this.places.runnerOf(findForDeploy(target), target.context().caller());
 	}
 
 	/** Waits until no other change holds a project, and keeps it for the client. */

@@ -27,14 +27,15 @@ import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets administrators choose the ingress hosts, and add certificates and middlewares. No
@@ -121,10 +122,6 @@ class IngressController {
 		if (email != null && !email.isEmpty() && !EMAIL.matcher(email).matches()) {
 			throw BadRequests
 				.badRequest("\"" + BadRequests.shown(email) + "\" is no email address: write it as in ops@example.com");
-		}
-		List<NodeName> older = this.nodes.lacking(Capability.INGRESS);
-		if (!older.isEmpty()) {
-			throw NodeCalls.older(older.getFirst(), "gives its containers no domains");
 		}
 		if (this.store.middlewares().findAny().isPresent()) {
 			checkMiddlewaresAreKnown();

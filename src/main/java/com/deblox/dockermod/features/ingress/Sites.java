@@ -74,14 +74,9 @@ public final class Sites {
 		return (replica) -> hasMiddlewares && replica.guard() == null;
 	}
 
-	/** Finds a node that knows no middlewares, also a lost one that has replicas. */
-	Optional<NodeName> findOlderNode() {
-		return Stream
-			.concat(this.nodes.lacking(Capability.MIDDLEWARES).stream(),
-					reports().flatMap((report) -> report.replicas().stream())
-						.filter((replica) -> replica.guard() == null)
-						.map((replica) -> new NodeName(replica.node())))
-			.findFirst();
+	/** Finds a node whose stored report is from a version without middlewares. */
+Optional<NodeName> findOlderNode() {
+return reports().flatMap((report) -> report.replicas().stream()).filter((replica) -> replica.guard() == null).map((replica) -> new NodeName(replica.node())).findFirst();
 	}
 
 	/** Says why a site with these middlewares gets no requests at some or all hosts. */
@@ -99,8 +94,7 @@ public final class Sites {
 						"ask an administrator, whom 'dockermod ingress' tells why"));
 			}
 		}
-		return middlewares.isEmpty() ? Optional.empty()
-				: this.nodes.lacking(Capability.MIDDLEWARES).stream().findFirst().map((node) -> older(node.value()));
+		return Optional.empty();
 	}
 
 	private static IngressException older(String node) {

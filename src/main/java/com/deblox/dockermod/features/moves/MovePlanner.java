@@ -20,13 +20,9 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -79,7 +75,6 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		String project = home.isEmpty() ? selection.project() : "";
 		List<ContainerSummary> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
-		checkProjectFiles(selection, node);
 		selection.containers().forEach((container) -> checkMounts(container, node));
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		warnings.addAll(choice.checkSites(node));
@@ -204,21 +199,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		}
 	}
 
-	/**
-	 * Refuses an older target, which would leave the volume of the project's files empty.
-	 */
-	private void checkProjectFiles(MoveSelection selection, NodeName target) {
-		boolean mountsSnapshots = selection.containers()
-			.stream()
-			.flatMap((one) -> one.settings().mounts().stream())
-			.anyMatch((mount) -> UnixPaths.isIn(mount.subpath(), List.of(FileVolume.SNAPSHOTS, FileVolume.SECRETS)));
-		if (mountsSnapshots && selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)
-				&& this.hosts.nodes().get(target).lacks(Capability.SNAPSHOTS)) {
-			// unlike Node.require, this refuses only one move, and not a whole drain
-			throw DataHost
-				.refusal(NodeCalls.older(target, "cannot mount the files of " + selection.order().name()).getMessage());
-		}
-	}
+	
 
 	/**
 	 * Refuses a target on which a published port is taken. The placement does not check

@@ -24,7 +24,6 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -40,8 +39,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Secrets implements AutoCloseable {
 
-	/** What an older node cannot do. */
-	public static final String LACK = "would deploy without the secrets";
+	
 
 	private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -110,10 +108,6 @@ public final class Secrets implements AutoCloseable {
 			throw BadRequests.badRequest(
 					"A variable " + name.name() + " would control compose itself: give the secret another name");
 		}
-		this.cluster.nodes()
-			.stream()
-			.filter((node) -> !node.isLost())
-			.forEach((node) -> node.require(Capability.SECRETS, LACK));
 		return this.store.set(name, value, labels, caller);
 	}
 

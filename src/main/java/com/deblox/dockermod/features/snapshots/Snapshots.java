@@ -30,7 +30,6 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -48,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Snapshots {
 
 	/** What an older node cannot do. */
-	public static final String LACK = "takes only a few small text files";
+	private static final String LACK = "takes only a few small text files";
 
 	/** The most ids in one request. */
 	public static final int MOST_IDS = 2000;
@@ -253,7 +252,7 @@ public final class Snapshots {
 		return this.cluster.get()
 			.nodes()
 			.stream()
-			.filter((node) -> node.state() == NodeState.UP && !node.lacks(Capability.SNAPSHOTS))
+			.filter((node) -> node.state() == NodeState.UP)
 			.map(Node::name)
 			.sorted(Comparator
 				.comparing((node) -> Sha256.hex(snapshot.owner() + "/" + snapshot.project() + "/" + node)));

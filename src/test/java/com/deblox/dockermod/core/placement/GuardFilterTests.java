@@ -54,12 +54,12 @@ class GuardFilterTests {
 	}
 
 	@Test
-	void candidatesWhenAMemberWouldIgnoreMiddlewaresNameIt() {
+	void candidatesWhenAMemberWouldIgnoreANamedRouteNameIt() {
 		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		willReturn(List.of(RoutingCluster.C)).given(nodes).lacking(Capability.MIDDLEWARES);
+		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.SITE_OPTIONS))).given(nodes).all();
 		Placement placement = this.cluster.placement(nodes);
 		ObjectNode spec = RoutingCluster.spec("alpine");
-		spec.putObject("Labels").put(Labels.MIDDLEWARES, "staff");
+		spec.putObject("Labels").put(Labels.MIDDLEWARES + ".admin", "staff");
 		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
 		assertThatThrownBy(() -> placement.candidates(order)).hasMessageContainingAll(Labels.MIDDLEWARES,
 				"upgrade c first");

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -34,14 +33,6 @@ class OlderNodeBackupsTests {
 		assertThat(cluster.engine("old").asked).isEmpty();
 	}
 
-	@Test
-	void restoreOfACopyWhenTargetIsOlderNamesIt() {
-		FakeCluster cluster = new FakeCluster(NodeFixtures.lacking("old", Capability.RESTORE_COPIES));
-		assertThatThrownBy(() -> new Restores(cluster, mock()).restore("old", InputStream.nullInputStream(),
-				new RestoreSelection(true, List.of("/srv/part"), true, "try", List.of()), (line) -> {
-				}, Requests.ORIGIN))
-			.hasMessageStartingWith("old has an older version of DockerMod, which cannot restore a project under");
-		assertThat(cluster.engine("old").asked).isEmpty();
-	}
+	
 
 }

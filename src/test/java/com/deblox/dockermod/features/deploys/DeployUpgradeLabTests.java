@@ -17,12 +17,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A project of a release keeps its containers, its files and its history, also after a
- * crash in a deploy. What an older node would misread is refused.
+ * crash in a deploy.
  */
 @Tag("release-upgrade")
 class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 
-	private static final String OLDER = "node3 has an older version of DockerMod";
+	
 
 	private static final String FILES = "/cluster/projects/shop/files?node=node1";
 
@@ -47,7 +47,7 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		JsonNode files = ann.send("GET", FILES).json().path("files");
 		List<String> containers = DeployLab.containers();
 		crashDuringADeploy(shop, SHOP, checkout);
-		upgrade(node1);
+		upgradeAll();
 		await(120).untilAsserted(() -> assertThat(DeployLab.containers()).isEqualTo(containers));
 		await(60).untilAsserted(() -> assertThat(shop.run("rollback", "shop", "--list")).containsPattern("1 .* ann ")
 			.containsPattern("2 .* ann .*failed"));
@@ -55,13 +55,8 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		JsonNode stored = ann.send("GET", FILES).json();
 		assertThat(stored.path("previous")).isEqualTo(files);
 		assertThat(stored.path("files").path("compose.yaml").asString()).contains("V: bad");
-		upgrade(node2);
 		assertThat(shop.deploy()).containsPattern("web +keep");
 		shop.write("site/page", "\0two");
-		assertThat(shop.tryDeploy().err()).contains("site cannot be sent", OLDER);
-		assertThat(ann.send("PUT", "/cluster/secrets/KEY", "{\"value\": \"a\"}").text()).contains(OLDER);
-		assertThat(node1.send("POST", "/cluster/ingress/hosts", "{\"nodes\": [\"node1\"]}").text()).contains(OLDER);
-		upgrade(node3);
 		assertThat(ann.send("PUT", "/cluster/secrets/KEY", "{\"value\": \"a\"}").status()).isEqualTo(200);
 		shop.deploy();
 		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/site/page", "/state")).isEqualTo("\0twowritten");

@@ -12,8 +12,6 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
@@ -28,7 +26,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.spy;
 
 /**
  * Tests who gets a domain, and when it gets a certificate, on a real store with a fake
@@ -148,18 +145,6 @@ class SitesTests extends ServedApi {
 			.allMatch((text) -> text.contains("cannot use the middleware small"));
 		this.store.putMiddleware("small", SMALL);
 		assertThat(problems() + obstacles()).isEmpty();
-	}
-
-	@Test
-	void olderMemberIsNamedForASiteWithMiddlewares() {
-		Nodes nodes = spy(this.node.nodes);
-		willReturn(List.of(new NodeName("old"))).given(nodes).lacking(Capability.MIDDLEWARES);
-		this.sites = new Sites(this.store, nodes, IndexFixtures.index(IndexFixtures.containers("node1")), this.clock);
-		assertThat(this.sites.findOlderNode()).contains(new NodeName("old"));
-		this.store.putMiddleware("small", SMALL);
-		assertThat(problems()).isEmpty();
-		publish(guarded(new Replica.Guard(List.of("small"), true)));
-		assertThat(List.of(problems(), obstacles())).allMatch((text) -> text.contains("upgrade old"));
 	}
 
 	@Test

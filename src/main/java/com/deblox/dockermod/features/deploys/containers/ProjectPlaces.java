@@ -156,7 +156,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	 */
 	public NodeName runnerOf(ProjectId project, Caller caller) {
 		Node home = this.cluster.node(project.node());
-		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() && !home.lacks(Capability.HOLDS)
+		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() 
 				&& indexed(project.name(), caller)
 					.anyMatch((entry) -> homeOf(entry).equals(project.node()) && !entry.node().equals(home.name()));
 		return avoidsHome ? findSubstitute().filter((node) -> node.hasRoom() && !node.lacks(Capability.FULL_HOMES))
@@ -173,7 +173,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	private Optional<Node> findSubstitute() {
 		return this.cluster.nodes()
 			.stream()
-			.filter((node) -> node.state() == NodeState.UP && !node.lacks(Capability.HOLDS))
+			.filter((node) -> node.state() == NodeState.UP )
 			.max(Comparator.comparing(Node::hasRoom).thenComparing((node) -> node.name().equals(self())));
 	}
 

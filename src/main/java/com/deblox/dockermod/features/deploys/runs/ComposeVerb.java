@@ -44,9 +44,7 @@ public enum ComposeVerb {
 		return DockerPath.of("host", "compose", this.word);
 	}
 
-	boolean concernsApply() {
-		return this == APPLY || this == PREVIEW_APPLY;
-	}
+	
 
 	public boolean concernsDeploy() {
 		return this == DEPLOY || this == PREVIEW_DEPLOY;
@@ -56,17 +54,6 @@ public enum ComposeVerb {
 		return this == ROLLBACK || this == PREVIEW_ROLLBACK;
 	}
 
-	/** Whether it builds on the files and the options of an earlier deploy. */
-	public boolean usesStoredFiles() {
-		return concernsApply() || concernsRollback();
-	}
-
-	public boolean needsSecrets() {
-		return concernsApply() || concernsDeploy() || concernsRollback();
-	}
-
-	public boolean changesProject() {
-		return this == APPLY || this == DEPLOY || this == ROLLBACK || this == DOWN;
-	}
+	
 
 }
