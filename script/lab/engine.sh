@@ -21,6 +21,7 @@ engine_pid() {
 start_engine() {
   local host=$1 folder enter=()
   folder=$(folder_of "$host")
+  engine_pid "$host" >/dev/null || choose_engine "$host"
   write_engine_settings "$host"
   start_containerd "$host"
   if ! engine_pid "$host" >/dev/null; then
@@ -59,17 +60,17 @@ start_containerd() {
 }
 
 write_engine_settings() {
-  local host=$1 folder store=false
+  local host=$1 folder store=false live_restore=true
   folder=$(folder_of "$host")
-  [[ $(kind_of "$host") != containerd-store ]] || store=true
-  # Containers keep running without their daemon (live-restore), so a killed daemon costs no container.
+  # That kind has the defaults of a new installation. On the others, a restart of the daemon costs no container.
+  [[ $(kind_of "$host") != containerd-store ]] || store=true live_restore=false
   cat >"$folder/daemon.json" <<END
 {
   $(own_engine_key "$host")
   $(settings_of_kind "$host")
   "insecure-registries": ["$REGISTRY"],
-  "features": {"containerd-snapshotter": $store},
-  "live-restore": true
+  "features": {"containerd-snapshotter": $store, $(runtime_features "$(engine_path "$host")")},
+  "live-restore": $live_restore
 }
 END
   cat >"$folder/containerd.toml" <<END
@@ -103,6 +104,13 @@ own_engine_key() {
 
 kill_engine() {
   kill_process "$(folder_of "$1")/dockerd.pid"
+}
+
+# As in an upgrade of Docker's package.
+restart_engine() {
+  signal TERM "$(folder_of "$1")/dockerd.pid" || true
+  await 90 not engine_pid "$1" || die "The engine of $1 did not end on SIGTERM."
+  start_engine "$1"
 }
 
 # Removes what a power failure removes: all mounts, and everything in memory.

@@ -13,7 +13,8 @@ install_tools() {
   need_engine_packages
   need_jdk
   need_node
-  need_todays_docker
+  # A build has no privileges, so the first "up" tries the engine, and reports a failed download.
+  get_docker "${DOCKER_RELEASES[0]}" || true
   apt-get clean
 }
 
