@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.ComposeSteps;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -38,8 +39,9 @@ public record ProjectBuild(DockerModCommand command) {
 		long start = System.nanoTime();
 		try (BufferedReader lines = build.inputReader(StandardCharsets.UTF_8)) {
 			build.getOutputStream().close();
+			ComposeSteps steps = new ComposeSteps(this.command.out()::printNow);
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-				this.command.out().printNow(line);
+				steps.accept(line);
 			}
 			if (build.onExit().join().exitValue() != 0) {
 				throw new CommandException(ExitStatus.FAILED, (System.nanoTime() - start >= BUILD_TIME.toNanos())

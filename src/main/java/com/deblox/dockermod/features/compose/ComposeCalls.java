@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.formats.ComposeSteps;
 import com.deblox.dockermod.core.projects.DeployInputs;
 import com.deblox.dockermod.server.web.PrivateSockets;
 
@@ -49,13 +50,14 @@ public final class ComposeCalls {
 	public void call(ComposeProgram.Command command, Caller caller, UnaryOperator<Engine> filter,
 			Consumer<String> lines) {
 		AtomicReference<String> last = new AtomicReference<>("Compose has failed");
+		ComposeSteps steps = new ComposeSteps(lines);
 		try (Workspace workspace = new Workspace();
 				Closeable _ = this.sockets.open(workspace.socket(), caller, (next) -> filter
 					.apply((request) -> next.execute(request.withHeader(DeployInputs.HEADER, "1"))))) {
 			int status = this.program.run(workspace, command, LIMIT, (printed) -> {
 				String line = ModelLoader.plain(printed).replace(QUESTION, "It stays as it is.");
 				last.set(line.isBlank() ? last.get() : line);
-				lines.accept(line);
+				steps.accept(line);
 			});
 			if (status != 0) {
 				throw new ComposeFailure(
