@@ -8,6 +8,7 @@ import java.util.Locale;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,6 +36,24 @@ public final class DockerFormat {
 		}
 		catch (JacksonException ex) {
 			return JsonMapper.shared().createObjectNode();
+		}
+	}
+
+	/**
+	 * Reads only the id of an inspected object. It need not come first: Docker 29 sorts
+	 * the keys.
+	 */
+	public static @Nullable String readId(byte[] inspected) {
+		try (JsonParser parser = JsonMapper.shared().createParser(inspected)) {
+			parser.nextToken();
+			for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+				if (name.equals("Id")) {
+					return parser.nextStringValue();
+				}
+				parser.nextToken();
+				parser.skipChildren();
+			}
+			return null;
 		}
 	}
 

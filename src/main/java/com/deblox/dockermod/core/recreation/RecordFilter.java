@@ -21,7 +21,6 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -127,11 +126,8 @@ public final class RecordFilter implements EngineFilter {
 		if (!this.records.hasImageNames() || body == null || response.isError()) {
 			return response;
 		}
-		String name;
-		try (JsonParser parser = JsonMapper.shared().createParser(body)) {
-			parser.nextToken();
-			name = "Id".equals(parser.nextName()) ? this.records.nameOf(parser.nextStringValue()) : null;
-		}
+		String id = DockerFormat.readId(body);
+		String name = (id != null) ? this.records.nameOf(id) : null;
 		if (name == null) {
 			return response;
 		}

@@ -11,9 +11,9 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.ContainerOwners;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -70,17 +70,14 @@ final class VerifiedOwners implements ContainerOwners {
 
 	/**
 	 * Returns the owner of an inspected container. If the owner is known, only the id is
-	 * read, which comes first.
+	 * read.
 	 * @param inspected the response of the daemon
 	 * @return the owner, or an empty text for the administrators
 	 */
 	String ownerOf(byte[] inspected) {
-		try (JsonParser parser = JsonMapper.shared().createParser(inspected)) {
-			parser.nextToken();
-			String id = "Id".equals(parser.nextName()) ? parser.nextStringValue() : null;
-			String owner = (id != null) ? this.known.get(id) : null;
-			return (owner != null) ? owner : remember(JsonMapper.shared().readTree(inspected));
-		}
+		String id = DockerFormat.readId(inspected);
+		String owner = (id != null) ? this.known.get(id) : null;
+		return (owner != null) ? owner : remember(JsonMapper.shared().readTree(inspected));
 	}
 
 	/**

@@ -6,10 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
+import com.deblox.dockermod.base.client.DaemonSamples;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import com.deblox.dockermod.server.security.SecurityFixtures;
@@ -92,6 +97,19 @@ class RecordFilterTests {
 		CreateRecords reopened = open(OLD_SECRET);
 		assertThat(containers(reopened).inspect("web").imageName()).isEqualTo("shop:1");
 		assertThat(reopened.read(id)).extracting((record) -> record.spec().at("/Env/0").asString()).isEqualTo("A=1");
+	}
+
+	@Test
+	void inspectWhenTheDaemonSortsItsKeysShowsTheNameOfTheImage() throws IOException {
+		byte[] inspected = DaemonSamples.bytes("container-29.json");
+		String id = DockerFormat.readLeniently(inspected).path("Id").asString();
+		CreateRecords records = open(OLD_SECRET);
+		records.add(id, CreateRecord.of(spec("A=1").put("Image", "sha256:1"), null));
+		records.change(id, (record) -> record.withImage("shop:named", record.doubts()));
+		NodeName self = new NodeName("node1");
+		Engine engine = new RecordFilter(self, records, (changed) -> {
+		}).before((request) -> EngineResponse.of(self, 200, Map.of(), inspected));
+		assertThat(new EngineClient(engine, RequestContext.ofNode()).inspect(id).imageName()).isEqualTo("shop:named");
 	}
 
 	@Test

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.frontends.actions;
 
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.lab.Http;
@@ -37,7 +39,7 @@ class ListsLabTests extends LabTests {
 	@Test
 	void listWhenNodeIsNamedReturnsBytesOfDaemon() {
 		lab.engine("node2").create("bytes");
-		String direct = withoutImageIds(lab.engine("node2").get("/containers/json?all=1"));
+		String direct = withoutImageIds(lab.engine("node2").get(versionOf("node2") + "/containers/json?all=1"));
 		assertThat(withoutImageIds(node2.action("list-containers"))).contains("\"Response\":{\"Body\":" + direct);
 		assertThat(withoutImageIds(node1.action("list-containers", "dockerInstance", "node2")))
 			.contains("\"Response\":{\"Body\":" + direct);
@@ -46,7 +48,7 @@ class ListsLabTests extends LabTests {
 	@Test
 	void inspectReturnsBytesOfDaemon() {
 		String id = lab.engine("node3").create("bytes");
-		String direct = withoutImageIds(lab.engine("node3").get("/containers/" + id + "/json"));
+		String direct = withoutImageIds(lab.engine("node3").get(versionOf("node3") + "/containers/" + id + "/json"));
 		for (LabNode node : lab.nodes()) {
 			assertThat(withoutImageIds(node.action("inspect-container", "id", id)))
 				.contains("\"Response\":{\"Body\":" + direct);
@@ -94,6 +96,12 @@ class ListsLabTests extends LabTests {
 	@Test
 	void listTemplatesReturnsSpecs() {
 		assertThat(node1.action("list-templates").text()).contains("\"test\"").contains("busybox");
+	}
+
+	/** The actions ask a newer daemon for the version that their clients know. */
+	private static String versionOf(String host) {
+		String own = lab.engine(host).get("/version").json().path("ApiVersion").asString();
+		return "/v" + Collections.min(List.of(own, "1.51"));
 	}
 
 	/** Nodes translate these ids, since each image store has its own. */
