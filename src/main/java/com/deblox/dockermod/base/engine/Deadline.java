@@ -89,6 +89,11 @@ public final class Deadline {
 		return new Deadline(this.at, this.idleTimeout, true);
 	}
 
+	/** Creates a later deadline of the same kind. */
+	public Deadline plus(Duration time) {
+		return new Deadline(this.at + time.toNanos(), this.idleTimeout, this.isSkippable);
+	}
+
 	public boolean isSkippable() {
 		return this.isSkippable;
 	}

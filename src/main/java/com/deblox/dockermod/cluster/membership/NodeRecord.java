@@ -103,7 +103,8 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 		private static TrackingStatus readTracking(CompactReader reader) {
 			String last = reader.readString("trackedLast");
 			return new TrackingStatus(Duration.ofMillis(reader.readInt64("trackingInterval")),
-					reader.readBoolean("tracked"), (last != null) ? Instant.parse(last) : null);
+					reader.readBoolean("tracked"), (last != null) ? Instant.parse(last) : null,
+					Duration.ofMillis(CompactFields.isThere(reader, "listTime") ? reader.readInt64("listTime") : 0));
 		}
 
 		private static @Nullable DaemonInfo readEngine(CompactReader reader) {
@@ -133,6 +134,7 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 			writer.writeString("dockermodVersion", node.version());
 			TrackingStatus tracking = node.tracking();
 			writer.writeInt64("trackingInterval", tracking.interval().toMillis());
+			writer.writeInt64("listTime", tracking.listTime().toMillis());
 			writer.writeBoolean("tracked", tracking.current());
 			writer.writeString("trackedLast", (tracking.last() != null) ? tracking.last().toString() : null);
 			writer.writeBoolean("leaving", node.leaving());

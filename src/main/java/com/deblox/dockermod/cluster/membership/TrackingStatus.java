@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param current whether the node compares them on time
  * @param last the time of the last comparison; {@code null} while {@code current}, or if
  * there was none
+ * @param listTime the time that the daemon has lately needed to list all containers; zero
+ * if it is short, or the node is older
  */
-public record TrackingStatus(Duration interval, boolean current, @Nullable Instant last) {
+public record TrackingStatus(Duration interval, boolean current, @Nullable Instant last, Duration listTime) {
 
 	/** A comparison that is late by no more than this still counts as on time. */
 	public static final Duration LATE = Duration.ofSeconds(4);
@@ -30,10 +32,14 @@ public record TrackingStatus(Duration interval, boolean current, @Nullable Insta
 	 */
 	private static final Duration RECORD_AGE = Duration.ofSeconds(1).plus(HazelcastSettings.SILENCE);
 
+	public TrackingStatus(Duration interval, boolean current, @Nullable Instant last) {
+		this(interval, current, last, Duration.ZERO);
+	}
+
 	/** The value for the node's record. It leaves out what changes all the time. */
 	TrackingStatus published(boolean engineUp) {
-		return (this.current && engineUp) ? new TrackingStatus(this.interval, true, null)
-				: new TrackingStatus(this.interval, false, this.last);
+		return (this.current && engineUp) ? new TrackingStatus(this.interval, true, null, this.listTime)
+				: new TrackingStatus(this.interval, false, this.last, this.listTime);
 	}
 
 	/**

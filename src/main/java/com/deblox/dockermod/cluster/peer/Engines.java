@@ -1,5 +1,7 @@
 package com.deblox.dockermod.cluster.peer;
 
+import java.time.Duration;
+
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -46,6 +48,15 @@ public final class Engines {
 			return this.local;
 		}
 		return this.tracing.trace(EngineTracing.Role.PEER, node, new PeerEngine(this.nodes.get(node)));
+	}
+
+	/**
+	 * Returns the time that the daemon of a node has lately needed to list all its
+	 * containers.
+	 */
+	public Duration listTime(NodeName name) {
+		Node node = this.nodes.find(name);
+		return (node != null) ? node.tracking().listTime() : Duration.ZERO;
 	}
 
 	/** Runs each request on the peer's own engine, unless this node does not serve. */

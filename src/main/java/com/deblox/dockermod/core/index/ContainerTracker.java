@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,8 @@ final class ContainerTracker implements MeterBinder {
 
 	private final Clock clock;
 
+	private final ListTimes listTimes = new ListTimes();
+
 	private final LongAdder comparisons = new LongAdder();
 
 	private final LongAdder refreshes = new LongAdder();
@@ -108,7 +111,9 @@ final class ContainerTracker implements MeterBinder {
 		// read before the list, so that a container added meanwhile does not count as
 		// removed
 		Set<String> known = this.map.ownKeys();
+		Instant began = this.clock.instant();
 		Map<String, ContainerEntry> actual = list(DockerPath.of("containers", "json").with("all", "1"), changes);
+		this.listTimes.add(Duration.between(began, this.clock.instant()), actual.size());
 		write(known, actual, true);
 		this.imageNames.forgetAllBut(actual.keySet());
 		this.comparisons.increment();
@@ -131,6 +136,10 @@ final class ContainerTracker implements MeterBinder {
 		return missing(changes, actual);
 	}
 
+	ListTimes listTimes() {
+		return this.listTimes;
+	}
+
 	private Map<String, StateChange> missing(Map<String, StateChange> changes, Map<String, ContainerEntry> actual) {
 		long now = this.clock.instant().getEpochSecond();
 		Map<String, StateChange> missing = new HashMap<>(changes);
@@ -151,7 +160,7 @@ final class ContainerTracker implements MeterBinder {
 
 	private static FunctionCounter.Builder<LongAdder> counter(String name, LongAdder count, String tag, String value) {
 		String rounds = "Comparisons of this host's containers with the index. `scope` is `all` "
-				+ "(once in each `dockermod.tracking-interval`) or `changed`";
+				+ "(the scheduled ones) or `changed`";
 		String differences = "Entries of the index that this node corrected because its daemon had "
 				+ "another state. `kind` is `written` or `removed`";
 		return FunctionCounter.builder(name, count, LongAdder::sum)

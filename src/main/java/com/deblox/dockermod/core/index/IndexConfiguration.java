@@ -20,13 +20,14 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.recreation.RecordedImages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IndexProperties.class)
@@ -91,8 +92,8 @@ class IndexConfiguration {
 	}
 
 	@Bean("indexHealthIndicator")
-	IndexHealth indexHealth(TrackerTrigger trigger, IndexProperties properties, Clock clock) {
-		return new IndexHealth(trigger::tracking, properties.trackingInterval(), clock);
+	IndexHealth indexHealth(TrackerTrigger trigger, Clock clock) {
+		return new IndexHealth(trigger::tracking, clock);
 	}
 
 	@Bean(initMethod = "start")

@@ -1,11 +1,11 @@
 package com.deblox.dockermod.core.index;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
+
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
@@ -20,20 +20,19 @@ final class IndexHealth implements HealthIndicator {
 
 	private final Supplier<TrackingStatus> tracking;
 
-	private final Duration maxAge;
-
 	private final Clock clock;
 
-	IndexHealth(Supplier<TrackingStatus> tracking, Duration interval, Clock clock) {
+	IndexHealth(Supplier<TrackingStatus> tracking, Clock clock) {
 		this.tracking = tracking;
-		this.maxAge = interval.multipliedBy(MAX_INTERVALS);
 		this.clock = clock;
 	}
 
 	@Override
 	public Health health() {
-		Instant compared = this.tracking.get().last();
-		boolean fresh = compared != null && compared.plus(this.maxAge).isAfter(this.clock.instant());
+		TrackingStatus status = this.tracking.get();
+		Instant compared = status.last();
+		boolean fresh = compared != null
+				&& compared.plus(status.interval().multipliedBy(MAX_INTERVALS)).isAfter(this.clock.instant());
 		Health.Builder health = fresh ? Health.up() : Health.down();
 		return health.withDetail("compared", (compared != null) ? compared.toString() : "never").build();
 	}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.index;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.settings.Ranges;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -11,7 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param trackingInterval the interval in which a node compares all containers of its
  * daemon with the index. Between these comparisons, the events of the daemon report each
- * change at once. 100ms to 1d
+ * change at once. A daemon whose lists are slow gets pauses of up to two minutes. 100ms
+ * to 1d
  */
 @ConfigurationProperties("dockermod")
 record IndexProperties(@DefaultValue("10s") Duration trackingInterval) {

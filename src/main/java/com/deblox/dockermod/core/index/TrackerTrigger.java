@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.docker.DaemonEvent;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the {@link ContainerTracker} and the {@link ResourceTracker} reconcile:
  * what changed after each event, and everything periodically and after each new
- * subscription to the events.
+ * subscription to the events. It skips periodic lists of containers as far as
+ * {@link ListTimes} says.
  */
 final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable {
 
@@ -77,6 +79,8 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 
 	private volatile boolean failing;
 
+	private final AtomicBoolean isRequested = new AtomicBoolean();
+
 	TrackerTrigger(ContainerTracker tracker, ResourceTracker resources, IndexProperties properties, Clock clock,
 			Supplier<TaskClock> timers) {
 		this.tracker = tracker;
@@ -105,6 +109,7 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 
 	/** Requests a reconciliation of all containers. */
 	void reconcileSoon() {
+		this.isRequested.set(true);
 		this.everything.wake();
 	}
 
@@ -114,12 +119,25 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 	 */
 	TrackingStatus tracking() {
 		Instant last = this.last;
+		ListTimes times = this.tracker.listTimes();
+		// the next list begins in the first round after the pause, and can be slower
+		Duration interval = this.interval.plus(times.pause()).plus(times.usual().multipliedBy(2));
 		boolean current = last != null && !this.failing
-				&& last.plus(this.interval).plus(TrackingStatus.LATE).isAfter(this.clock.instant());
-		return new TrackingStatus(this.interval, current, last);
+				&& last.plus(interval).plus(TrackingStatus.LATE).isAfter(this.clock.instant());
+		return new TrackingStatus(interval, current, last, times.usual());
+	}
+
+	private boolean isPausing() {
+		Instant last = this.last;
+		return last != null && !this.failing
+				&& Duration.between(last, this.clock.instant()).abs().compareTo(this.tracker.listTimes().pause()) < 0;
 	}
 
 	private void reconcile() {
+		if (!this.isRequested.getAndSet(false) && isPausing()) {
+			this.resources.reconcile();
+			return;
+		}
 		Map<String, StateChange> changes;
 		synchronized (this.changed) {
 			changes = Map.copyOf(this.changed);

@@ -107,7 +107,7 @@ public final class ClusterEngine implements Cluster {
 	}
 
 	private EngineResponse execute(NodeName node, EngineRequest request) {
-		EngineResponse response = this.engines.of(node).execute(request.withNode(node));
+		EngineResponse response = this.engines.of(node).execute(this.fanOut.withListTime(node, request).withNode(node));
 		byte[] body = response.bodyInMemory();
 		if (body != null && request.isRead()) {
 			AnswerBudget.count(body.length);

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.core.routing;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +46,14 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 
 	private static final int MEGABYTE = 1024 * 1024;
 
+	/** A list takes so many times longer while its daemon has other work. */
+	private static final int LIST_MARGIN = 3;
+
+	private static final Duration MAX_LIST_TIME = Duration.ofSeconds(30);
+
 	private final Function<NodeName, Engine> engines;
+
+	private final Function<NodeName, Duration> listTimes;
 
 	/** Limits the total size of the bodies that one read request holds in memory. */
 	private final long mostBytes;
@@ -61,10 +70,11 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	private final LongAdder missing = new LongAdder();
 
 	FanOut(Engines engines) {
-		this(engines::of, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+		this(engines::of, engines::listTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
 	}
 
-	FanOut(Function<NodeName, Engine> engines, long mostBytes) {
+	FanOut(Function<NodeName, Engine> engines, Function<NodeName, Duration> listTimes, long mostBytes) {
+		this.listTimes = listTimes;
 		this.mostBytes = mostBytes;
 		this.engines = engines;
 	}
@@ -203,6 +213,17 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 		return response;
 	}
 
+	/**
+	 * Gives a list of containers the time that the last lists of its daemon have needed.
+	 */
+	EngineRequest withListTime(NodeName node, EngineRequest request) {
+		if (!request.operation().isContainerList() || request.deadline().isPatient()) {
+			return request;
+		}
+		Duration time = Collections.min(List.of(this.listTimes.apply(node).multipliedBy(LIST_MARGIN), MAX_LIST_TIME));
+		return time.isZero() ? request : request.withDeadline(request.deadline().plus(time));
+	}
+
 	public NodeResponse askOne(NodeName node, EngineRequest request) {
 		return this.hanging.ask(node, request);
 	}
@@ -213,7 +234,7 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 
 	private NodeResponse execute(NodeName node, EngineRequest request, Function<EngineResponse, NodeResponse> read) {
 		try (LogContext _ = LogContext.of(request.id())) {
-			return read.apply(this.engines.apply(node).execute(request.withNode(node)));
+			return read.apply(this.engines.apply(node).execute(withListTime(node, request).withNode(node)));
 		}
 		catch (EngineException ex) {
 			return new NodeResponse.Failed(node, ex);

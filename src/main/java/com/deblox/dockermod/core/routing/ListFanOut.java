@@ -58,8 +58,8 @@ record ListFanOut(FanOut fanOut, ToLongBiFunction<Caller, Boolean> containers, P
 		EngineRequest timed = isPatient ? request
 				: request.withDeadline(Deadline.in(time.plus(TIME_FOR_ONE.multipliedBy(expected))));
 		EngineRequest sent = isLong ? timed.withStreaming(StreamOptions.ANSWER) : timed;
-		return NodeLists.receive(this.folder,
-				(read) -> this.fanOut.askNames(nodes, sent, timed, (response) -> readInTime(response, timed, read)));
+		return NodeLists.receive(this.folder, (read) -> this.fanOut.askNames(nodes, sent, timed,
+				(response) -> readInTime(response, this.fanOut.withListTime(response.node(), timed), read)));
 	}
 
 	/** The deadline of a stream covers only its head, and a peer can hang after it. */

@@ -38,8 +38,10 @@ class SerializersTests {
 				Map.of("zone", "a", "", "\u00e9"), true, Instant.parse("2026-01-02T03:04:05.678901234Z"), Instant.EPOCH,
 				new DaemonInfo("id", "28.1", "1.49", "1.24", "host", 4, 1L << 40, "Debian", "x86_64", "6.1", "zfs",
 						"linux", Map.of("storage", "ssd")),
-				"2.0.0", new TrackingStatus(Duration.ofSeconds(10), false, Instant.parse("2026-01-02T03:04:06Z")), true,
-				"https://node1.example", new DiskSpace(1, 20, Instant.EPOCH),
+				"2.0.0",
+				new TrackingStatus(Duration.ofSeconds(10), false, Instant.parse("2026-01-02T03:04:06Z"),
+						Duration.ofSeconds(3)),
+				true, "https://node1.example", new DiskSpace(1, 20, Instant.EPOCH),
 				new HostIdentity("node1", "id", "10.0.0.1", 5, 4, true, Map.of("old", 3L)));
 		assertThat(TestMembers.copy(hazelcast, node)).isEqualTo(node);
 	}

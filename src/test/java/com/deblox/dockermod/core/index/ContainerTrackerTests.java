@@ -31,8 +31,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.health.contributor.Status;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.health.contributor.Status;
 
 import static com.deblox.dockermod.core.index.IndexFixtures.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -218,7 +219,7 @@ class ContainerTrackerTests {
 		AtomicReference<TrackingStatus> tracking = new AtomicReference<>(
 				new TrackingStatus(Duration.ofSeconds(10), false, null));
 		Clock clock = Clock.fixed(Instant.parse("2026-01-01T00:01:00Z"), ZoneOffset.UTC);
-		IndexHealth health = new IndexHealth(tracking::get, Duration.ofSeconds(10), clock);
+		IndexHealth health = new IndexHealth(tracking::get, clock);
 		assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
 		tracking.set(new TrackingStatus(Duration.ofSeconds(10), false, clock.instant().minusSeconds(59)));
 		assertThat(health.health().getStatus()).isEqualTo(Status.UP);

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -240,6 +242,36 @@ class TrackerTriggerTests {
 		assertThat(this.trigger.tracking().current()).isTrue();
 		clock.goOn(TrackingStatus.LATE);
 		assertThat(this.trigger.tracking().current()).isFalse();
+	}
+
+	@Test
+	void scheduledListsWhenTheyAreSlowGetPausesAndStayCurrent() {
+		String list = IntStream.range(0, 200)
+			.mapToObj((i) -> "{\"Id\":\"%064x\",\"Names\":[\"/c%d\"]}".formatted(i, i))
+			.collect(Collectors.joining(",", "[", "]"));
+		this.docker.answers((request) -> {
+			boolean isList = request.operation().isContainerList();
+			clock.goOn(Duration.ofSeconds(isList ? 2 : 0));
+			return this.docker.answer(200, isList ? list : "[]");
+		});
+		useManualTimers();
+		this.trigger.reconcileSoon();
+		this.periodic.advance(Duration.ofMinutes(59));
+		assertThat(this.trigger.tracking().listTime()).as("one slow list can be a hang").isZero();
+		this.periodic.advance(Duration.ofMinutes(1));
+		assertThat(this.trigger.tracking().listTime()).hasSeconds(2);
+
+		clock.goOn(Duration.ofSeconds(90));
+		this.periodic.advance(Duration.ofHours(1));
+		assertThat(asked()).hasSize(2);
+		clock.goOn(Duration.ofSeconds(10));
+		this.periodic.advance(Duration.ofHours(1));
+		assertThat(asked()).hasSize(3);
+		this.trigger.subscribed();
+		this.periodic.advance(Duration.ofSeconds(1));
+		assertThat(asked()).as("events can have been lost").hasSize(4);
+		clock.goOn(Duration.ofHours(1).plusSeconds(100));
+		assertThat(this.trigger.tracking().current()).isTrue();
 	}
 
 	private void useManualTimers() {

@@ -87,8 +87,8 @@ public final class FakeCluster implements Cluster {
 	 * @param containers the number of containers in the index
 	 */
 	public void listsInParallel(long containers, Path folder) {
-		this.lists = new ListFanOut(new FanOut(this::engine, Long.MAX_VALUE), (caller, withStopped) -> containers,
-				folder, WATCH);
+		this.lists = new ListFanOut(new FanOut(this::engine, (node) -> Duration.ZERO, Long.MAX_VALUE),
+				(caller, withStopped) -> containers, folder, WATCH);
 	}
 
 	/** The node was a member, and the cluster has lost it. */

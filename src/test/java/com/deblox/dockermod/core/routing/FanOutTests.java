@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.capacity.AnswerBudget;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.Requests;
@@ -42,6 +45,22 @@ class FanOutTests {
 		}
 	}
 
+	@Test
+	void askGivesMoreTimeOnlyToTheListOfASlowDaemon() {
+		FakeEngine daemon = new FakeEngine("a");
+		daemon.answers(200, "[]");
+		Deadline deadline = Deadline.in(Duration.ofMinutes(5));
+		try (FanOut fanOut = new FanOut((node) -> daemon,
+				(node) -> Duration.ofHours(node.equals(RoutingCluster.A) ? 1 : 0), MEGABYTE)) {
+			var _ = fanOut.askOne(RoutingCluster.A, Requests.get("images", "json").withDeadline(deadline));
+			var _ = fanOut.askOne(RoutingCluster.B, Requests.get("containers", "json").withDeadline(deadline));
+			var _ = fanOut.askOne(RoutingCluster.A, Requests.get("containers", "json").withDeadline(deadline));
+		}
+		assertThat(daemon.asked).extracting(EngineRequest::deadline).startsWith(deadline, deadline);
+		assertThat(daemon.asked.getLast().deadline().remaining()).isGreaterThan(deadline.remaining())
+			.isLessThanOrEqualTo(Duration.ofSeconds(330));
+	}
+
 	private static EngineResponse list(FanOut fanOut, AnswerBudget budget, String user) {
 		try (AnswerBudget.Account account = budget.open(Requests.ofUser(user).caller())) {
 			NodeResponse part = fanOut.askNames(List.of(RoutingCluster.A), Requests.get("containers", "json"))
@@ -58,7 +77,7 @@ class FanOutTests {
 		List.of(this.cluster.nodeA, this.cluster.nodeB, this.cluster.nodeC)
 			.forEach((node) -> node.engine.answers(200, " ".repeat(MEGABYTE)));
 		DockerPath list = DockerPath.of("containers", "json");
-		try (FanOut fanOut = new FanOut(this.cluster.nodeA.engines::of, 2L * MEGABYTE)) {
+		try (FanOut fanOut = new FanOut(this.cluster.nodeA.engines::of, (node) -> Duration.ZERO, 2L * MEGABYTE)) {
 			assertThat(fanOut.askNames(all.subList(0, 2), Requests.request("GET", list))).hasSize(2);
 			assertThatExceptionOfType(EngineException.class)
 				.isThrownBy(() -> fanOut.askNames(all, Requests.request("GET", list)))
