@@ -9,6 +9,7 @@ import java.util.Map;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,25 @@ class EngineFailureLabTests extends LabTests {
 	@Tag("release-outages")
 	void requestWhenDaemonHangsNamesNodeAndRecovers() {
 		checkOutage("hang-engine", "resume-engine");
+	}
+
+	/**
+	 * An upgrade of Docker's package stops the containers of a host that has Docker's
+	 * defaults.
+	 */
+	@Test
+	void containersWhenDaemonRestartsWithoutLiveRestoreFollowTheirRestartPolicy() {
+		assertThat(lab.engine("node3").get("/info").json().path("LiveRestoreEnabled").asBoolean()).isFalse();
+		String run = "run -d --stop-signal KILL -e constraint:node==node3 --name ";
+		OverlayLab.docker(run + "returns --restart unless-stopped busybox sleep 1000");
+		OverlayLab.docker(run + "stays busybox sleep 1000");
+
+		breaks("restart-engine", "node3");
+
+		awaitWhole();
+		await(60).untilAsserted(() -> assertThat(node1.send("GET", "/cluster/containers").json().path("containers"))
+			.extracting((row) -> row.path("name").asString() + " " + row.path("state").asString())
+			.containsExactlyInAnyOrder("returns running", "stays exited"));
 	}
 
 	private void checkOutage(String failure, String remedy) {
