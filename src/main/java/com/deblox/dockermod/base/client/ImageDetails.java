@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.DockerPath;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -11,6 +12,20 @@ import tools.jackson.databind.JsonNode;
  * An inspected image.
  */
 public record ImageDetails(JsonNode json) implements DockerObject {
+
+	/**
+	 * A value of the parameter {@code manifests} that a daemon takes for true, and that a
+	 * node passes on although the hosts have different stores.
+	 */
+	public static final String OWN_MANIFESTS = "own";
+
+	/**
+	 * Returns the path of an inspect whose answer shows whether the image
+	 * {@link #isPartial()}.
+	 */
+	public static DockerPath withManifests(String image) {
+		return DockerPath.of("images", image, "json").with("manifests", OWN_MANIFESTS);
+	}
 
 	/** Whether the host lacks the image. All its values are empty then. */
 	public boolean isMissing() {
@@ -37,11 +52,43 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 	}
 
 	/**
-	 * Whether its daemon can run it, but neither read nor save it. The containerd store
-	 * pulls no layer that it has unpacked before.
+	 * Whether its daemon can run it, but not save it. The containerd store needs no layer
+	 * that it has unpacked before. From Docker 29.1.2 on, only an inspect
+	 * {@link #withManifests} shows that.
 	 */
 	public boolean isPartial() {
-		return hasDescriptor() && platform() == null && layers().isEmpty();
+		String platform = platform();
+		if (platform == null) {
+			return hasDescriptor() && layers().isEmpty();
+		}
+		// an index can name another platform than the image's own configuration
+		return !wholePlatforms().contains(platform)
+				&& (platforms(false).contains(platform) || (this.json.has("Manifests") && wholePlatforms().isEmpty()));
+	}
+
+	/**
+	 * Whether its daemon certainly has all layers. An older node can withhold the
+	 * manifests.
+	 */
+	public boolean isWhole() {
+		return !isMissing() && !isPartial() && (!hasDescriptor() || this.json.has("Manifests"));
+	}
+
+	/**
+	 * Returns the platforms of the manifests for which the containerd store has all
+	 * content.
+	 */
+	public List<String> wholePlatforms() {
+		return platforms(true);
+	}
+
+	private List<String> platforms(boolean areWhole) {
+		return this.json.path("Manifests")
+			.valueStream()
+			.filter((manifest) -> manifest.path("Available").asBoolean(false) == areWhole && manifest.has("ImageData"))
+			.map((manifest) -> manifest.at("/ImageData/Platform"))
+			.map((one) -> one.path("os").asString("") + "/" + one.path("architecture").asString(""))
+			.toList();
 	}
 
 	/** Returns {@code os/architecture}, or {@code null} if the image does not tell. */

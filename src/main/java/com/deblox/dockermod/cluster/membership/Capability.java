@@ -17,8 +17,6 @@ import com.hazelcast.config.MemberAttributeConfig;
  */
 public enum Capability {
 
-	
-
 	/**
 	 * It knows the labels that name a database, and the mounts to leave out of a backup.
 	 */
@@ -40,7 +38,10 @@ public enum Capability {
 	RESTORE_DEPLOYS,
 
 	/** It tries a nightly backup, and removes the copy of a job that has died. */
-	BACKUP_TRIES;
+	BACKUP_TRIES,
+
+	/** It recognizes an image in whichever order a daemon writes its keys. */
+	IMAGE_SPELLINGS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

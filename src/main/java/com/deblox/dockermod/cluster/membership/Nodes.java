@@ -220,8 +220,6 @@ public final class Nodes {
 			.toList();
 	}
 
-	
-
 	/** Gets the address at which a member accepts streams from other nodes. */
 	public static InetSocketAddress streamAddress(Member member) {
 		return new InetSocketAddress(member.getAddress().getHost(),

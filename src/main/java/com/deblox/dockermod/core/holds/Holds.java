@@ -33,16 +33,12 @@ public final class Holds {
 
 	private final Nodes nodes;
 
-	
-
 	private volatile Predicate<HoldRecord> isSettled = (hold) -> false;
 
 	Holds(HoldStore store, Nodes nodes) {
 		this.store = store;
 		this.nodes = nodes;
 	}
-
-	
 
 	/**
 	 * Sets what knows that others have ended the change of a lost node, which cannot free
@@ -73,7 +69,8 @@ public final class Holds {
 
 	/** Refuses as {@link #take} would, and takes nothing. */
 	public void checkFree(ProjectChange change) {
-		this.store.all().filter((other) -> blocks(other, change) && patience(other, change).isZero())
+		this.store.all()
+			.filter((other) -> blocks(other, change) && patience(other, change).isZero())
 			.findFirst()
 			.ifPresent((other) -> {
 				throw refusal(other, change);
@@ -82,7 +79,8 @@ public final class Holds {
 
 	/** Refuses a change that takes no hold, while one of a kind has its things. */
 	public void checkFreeOf(ProjectChange.Kind kind, ProjectChange change) {
-		this.store.all().filter((other) -> other.change().kind() == kind && blocks(other, change))
+		this.store.all()
+			.filter((other) -> other.change().kind() == kind && blocks(other, change))
 			.findFirst()
 			.ifPresent((other) -> {
 				throw refusal(other, change);
@@ -92,8 +90,9 @@ public final class Holds {
 	/** Whether a change of a project runs, or has yet to be settled. */
 	public boolean isChanging(String owner, String project) {
 		HoldScope scope = HoldScope.project(owner, project, HoldScope.ANYWHERE);
-		return this.store.all().anyMatch((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
-				&& hold.change().scopes().stream().anyMatch(scope::overlaps));
+		return this.store.all()
+			.anyMatch((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
+					&& hold.change().scopes().stream().anyMatch(scope::overlaps));
 	}
 
 	/** Returns the changes that their nodes have tried to end, in vain so far. */
@@ -140,13 +139,12 @@ public final class Holds {
 
 	/** Reads each record once, because one that waits can begin to run at any moment. */
 	private List<HoldRecord> obstacles(Hold hold, HoldRecord.State idle) {
-		return this.store.all().filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
+		return this.store.all()
+			.filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
 			.filter((other) -> blocks(other, hold.change()) || (other.state() == idle && other.since() < hold.since()
 					&& isPresent(other) && other.change().overlaps(hold.change())))
 			.toList();
 	}
-
-	
 
 	private boolean blocks(HoldRecord other, ProjectChange change) {
 		return stateOf(other).filter((host) -> other.blocks(change, host)).isPresent();

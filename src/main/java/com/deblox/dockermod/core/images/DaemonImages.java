@@ -158,7 +158,7 @@ final class DaemonImages {
 	}
 
 	/** Returns the content of an image, or {@code null} if it was just removed. */
-	@Nullable String content(String id) {
+	@Nullable Content content(String id) {
 		Content known = this.contents.get(id);
 		if (known == null) {
 			try (EngineResponse response = this.daemon.open("GET", DockerPath.of("images", id, "json"), null)) {
@@ -169,7 +169,7 @@ final class DaemonImages {
 				this.contents.put(id, known);
 			}
 		}
-		return known.identity();
+		return known;
 	}
 
 	/**
@@ -263,17 +263,19 @@ final class DaemonImages {
 	 * The content of an image.
 	 *
 	 * @param identity its {@link ImageContent}
+	 * @param spellings its {@linkplain ImageContent#spellings identities in the index}
 	 * @param layers its layers that need not be loaded again, under their field in a list
 	 * for copies
 	 * @param repositories the repositories that it was pulled from or pushed to, as far
 	 * as the daemon knows them
 	 */
-	private record Content(String identity, Map<String, List<String>> layers, Set<String> repositories) {
+	record Content(String identity, List<String> spellings, Map<String, List<String>> layers,
+			Set<String> repositories) {
 
 		static Content of(JsonNode image) {
 			boolean skips = image.path("GraphDriver").path("Name").asString("").equals(LAYERED_STORE);
 			ImageDetails details = new ImageDetails(image);
-			return new Content(ImageContent.of(image),
+			return new Content(ImageContent.of(image), ImageContent.spellings(image),
 					(skips || details.hasDescriptor())
 							? Map.of(skips ? "Layers" : ImageTagFilter.UNPACKED, DockerFormat.texts(details.layers()))
 							: Map.of(),

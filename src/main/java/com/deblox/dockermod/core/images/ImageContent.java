@@ -1,6 +1,8 @@
 package com.deblox.dockermod.core.images;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ImageDetails;
@@ -16,10 +18,22 @@ public final class ImageContent {
 
 	private static final int LENGTH = 32;
 
-	/** Daemons before version 25 omit its start interval. */
 	private static final String HEALTHCHECK = "Healthcheck";
 
-	private static final List<String> CONFIG = List.of("User", "ExposedPorts", "Env", "Entrypoint", "Cmd", "Volumes",
+	private static final String PORTS = "ExposedPorts";
+
+	/**
+	 * The fields of a health check in Docker's order. Daemons before version 25 omit the
+	 * start interval.
+	 */
+	private static final List<String> DECLARED = List.of("Test", "Interval", "Timeout", "StartPeriod", "Retries");
+
+	/**
+	 * From Docker 28.2 on, a daemon sorts all keys whenever it adds a deprecated field.
+	 */
+	private static final List<String> SORTED = DECLARED.stream().sorted().toList();
+
+	private static final List<String> CONFIG = List.of("User", PORTS, "Env", "Entrypoint", "Cmd", "Volumes",
 			"WorkingDir", "Labels", "StopSignal", HEALTHCHECK, "OnBuild", "Shell");
 
 	private static final String NEVER = "0001-01-01T00:00:00Z";
@@ -33,6 +47,41 @@ public final class ImageContent {
 	 */
 	public static String of(JsonNode image) {
 		ImageDetails details = new ImageDetails(image);
+		ObjectNode ports = JsonNodeFactory.instance.objectNode();
+		// the classic store of Docker 29 completes a port, and the other stores do not
+		details.config()
+			.path(PORTS)
+			.propertyNames()
+			.stream()
+			.map((port) -> port.contains("/") ? port.toLowerCase(Locale.ROOT) : port + "/tcp")
+			.sorted()
+			.forEach(ports::putObject);
+		return hash(details, SORTED, ports);
+	}
+
+	/**
+	 * Returns all identities that the index can have for an image. An older node hashes
+	 * the keys as its daemon writes them, and the first identity is the one that it would
+	 * compute on this host.
+	 */
+	static List<String> spellings(JsonNode image) {
+		ImageDetails details = new ImageDetails(image);
+		List<String> written = details.config()
+			.path(HEALTHCHECK)
+			.propertyNames()
+			.stream()
+			.filter(DECLARED::contains)
+			.toList();
+		return Stream
+			.concat(Stream.of(written, DECLARED, SORTED)
+				.map((order) -> hash(details, order, details.config().path(PORTS))), Stream.of(of(image)))
+			.distinct()
+			.toList();
+	}
+
+	/** Each daemon sorts the keys of the labels and the volumes. */
+	private static String hash(ImageDetails details, List<String> checkOrder, JsonNode ports) {
+		JsonNode image = details.json();
 		if (details.layers().isEmpty()) {
 			// a daemon can have images that it cannot read
 			return details.id();
@@ -42,14 +91,15 @@ public final class ImageContent {
 		content.put("Platform", image.path("Os").asString("") + "/" + image.path("Architecture").asString(""));
 		content.set("Layers", details.layers());
 		for (String field : CONFIG) {
-			JsonNode value = details.config().path(field);
+			JsonNode value = field.equals(PORTS) ? ports : details.config().path(field);
 			// one store omits what the other one shows as empty
 			if (value.isContainer() ? !value.isEmpty() : !value.asString("").isEmpty()) {
 				content.set(field, value);
 			}
 		}
 		if (content.get(HEALTHCHECK) instanceof ObjectNode check) {
-			content.set(HEALTHCHECK, check.deepCopy().without("StartInterval"));
+			ObjectNode ordered = content.putObject(HEALTHCHECK);
+			checkOrder.stream().filter(check::has).forEach((field) -> ordered.set(field, check.get(field)));
 		}
 		return Sha256.hex(content.toString()).substring(0, LENGTH);
 	}

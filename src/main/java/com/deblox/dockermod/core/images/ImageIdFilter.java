@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
@@ -161,8 +162,9 @@ public final class ImageIdFilter implements EngineFilter {
 
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
+		String manifests = isInspect(request) ? request.path().parameter(MANIFESTS) : null;
 		return translate(
-				isInspect(request) && request.path().parameter(MANIFESTS) != null && this.isMixed.getAsBoolean()
+				(manifests != null && !manifests.equals(ImageDetails.OWN_MANIFESTS) && this.isMixed.getAsBoolean())
 						? request.withPath(request.path().without(MANIFESTS)) : request,
 				next);
 	}

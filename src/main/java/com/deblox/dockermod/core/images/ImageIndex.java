@@ -81,8 +81,17 @@ public final class ImageIndex {
 
 	/** A registry can have another image for each platform under one tag. */
 	private boolean isOutdated(ImageTag tag, @Nullable ImageTag newest) {
-		return newest != null && !newest.content().equals(tag.content()) && (tag.isLocal() || newest.isLocal()
-				|| this.platform.apply(tag.node()).equals(this.platform.apply(newest.node())));
+		if (newest == null || newest.content().equals(tag.content())) {
+			return false;
+		}
+		String platform = this.platform.apply(tag.node());
+		if (tag.isLocal() || newest.isLocal() || platform.equals(this.platform.apply(newest.node()))) {
+			return true;
+		}
+		ImageTag comparable = newest(all(tag.tag()).stream()
+			.filter((entry) -> this.platform.apply(entry.node()).equals(platform) && !entry.isLocal())
+			.toList());
+		return comparable != null && !comparable.content().equals(tag.content());
 	}
 
 	/**
@@ -291,9 +300,12 @@ public final class ImageIndex {
 	 * tag, or if the nodes have different images and nobody knows the newest one.
 	 */
 	@Nullable ImageTag newest(String tag) {
+		return newest(all(tag));
+	}
+
+	private @Nullable ImageTag newest(List<ImageTag> entries) {
 		ImageTag newest = null;
 		boolean isUnknown = false;
-		List<ImageTag> entries = all(tag);
 		for (ImageTag entry : entries) {
 			if (isWholeElsewhere(entry, entries)) {
 				continue;
@@ -344,7 +356,14 @@ public final class ImageIndex {
 		return all(tag).stream().mapToLong(ImageTag::changed).max().orElse(0);
 	}
 
-	private List<ImageTag> all(String tag) {
+	/** Whether a node lacks the tag of an entry, or has another content under it. */
+	boolean differs(ImageTag entry, NodeName node) {
+		ImageTag own = this.map.get(ImageTag.prefix(entry.tag()) + node);
+		return own == null || !own.content().equals(entry.content());
+	}
+
+	/** Returns the entries of a tag, in the order of their nodes. */
+	List<ImageTag> all(String tag) {
 		List<ImageTag> entries = new ArrayList<>();
 		for (ImageTag entry : this.map.all().tailMap(ImageTag.prefix(tag), true).values()) {
 			if (!entry.tag().equals(tag)) {

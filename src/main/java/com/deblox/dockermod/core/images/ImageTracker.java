@@ -1,14 +1,17 @@
 package com.deblox.dockermod.core.images;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -37,6 +40,11 @@ final class ImageTracker {
 
 	private final LongSupplier clusterTime;
 
+	private final Supplier<List<NodeName>> olderNodes;
+
+	/** The tags of this daemon whose images have several spellings. */
+	private volatile Set<String> ambiguous = Set.of();
+
 	/** The events since the last successful reconciliation, by tag. */
 	private final Map<String, DaemonImages.Given> given = new HashMap<>();
 
@@ -52,9 +60,10 @@ final class ImageTracker {
 	 * Creates a tracker that has not read the daemon yet.
 	 * @param ids gets the ids of the images, and their contents
 	 * @param clusterTime the clock of the cluster, in milliseconds
+	 * @param olderNodes returns the members that know only one spelling of an image
 	 */
 	ImageTracker(DaemonImages images, NodeName self, IdentityGuard identity, OwnTags tags, ImageIndex index,
-			ImageIdFilter ids, LongSupplier clusterTime) {
+			ImageIdFilter ids, LongSupplier clusterTime, Supplier<List<NodeName>> olderNodes) {
 		this.images = images;
 		this.self = self;
 		this.identity = identity;
@@ -62,6 +71,7 @@ final class ImageTracker {
 		this.index = index;
 		this.ids = ids;
 		this.clusterTime = clusterTime;
+		this.olderNodes = olderNodes;
 	}
 
 	/** Compares the tags of the daemon with the map, and writes the differences. */
@@ -111,7 +121,7 @@ final class ImageTracker {
 			return null;
 		}
 		String copy = this.ids.inCluster().idOfDaemon(id);
-		String content = this.images.content(copy);
+		String content = contentOf(tag, copy);
 		if (content != null) {
 			this.ids.add(copy, ImageTag.image(tag, content));
 		}
@@ -145,20 +155,23 @@ final class ImageTracker {
 		Map<String, ImageTag> actual = new HashMap<>();
 		Map<String, Set<String>> images = new HashMap<>();
 		List<DaemonImages.Tagged> listed = this.images.list();
+		this.ambiguous = listed.stream()
+			.filter((image) -> spellingsOf(image).size() > 1)
+			.map(DaemonImages.Tagged::tag)
+			.collect(Collectors.toSet());
+		Map<DaemonImages.Tagged, String> contents = new LinkedHashMap<>();
 		for (DaemonImages.Tagged image : listed) {
-			String content = contentOf(image);
+			String content = contentOf(image.tag(), image.id());
 			if (content != null) {
+				contents.put(image, content);
 				images.computeIfAbsent(image.id(), (id) -> new HashSet<>()).add(ImageTag.image(image.tag(), content));
 			}
 		}
-		for (DaemonImages.Tagged image : listed) {
-			String content = contentOf(image);
-			if (content != null) {
-				String id = this.ids.idOf(List.of(ImageTag.image(image.tag(), content)),
-						this.ids.idOf(images.getOrDefault(image.id(), Set.of()), image.id()));
-				actual.put(image.tag(), entry(image, content, id, image.tag().equals(copied)));
-			}
-		}
+		contents.forEach((image, content) -> {
+			String id = this.ids.idOf(List.of(ImageTag.image(image.tag(), content)),
+					this.ids.idOf(images.getOrDefault(image.id(), Set.of()), image.id()));
+			actual.put(image.tag(), entry(image, content, id, image.tag().equals(copied)));
+		});
 		this.tags.write(actual.values());
 		this.mine = actual;
 		this.ids.set(images);
@@ -167,10 +180,40 @@ final class ImageTracker {
 		this.pushed.clear();
 	}
 
-	/** A digest in the name is the same on all nodes. */
-	private @Nullable String contentOf(DaemonImages.Tagged image) {
-		int digest = image.tag().indexOf('@');
-		return (digest >= 0) ? image.tag().substring(digest + 1) : this.images.content(image.id());
+	/**
+	 * Whether an entry may spell an image of this host in another way. Does not block.
+	 */
+	boolean mayRespell(ImageTag entry) {
+		return this.ambiguous.contains(entry.tag()) && !entry.node().equals(this.self)
+				&& this.index.differs(entry, this.self);
+	}
+
+	/**
+	 * Returns the identity of an image as the other nodes spell it. An older node
+	 * decides, because it cannot follow.
+	 */
+	private @Nullable String contentOf(String tag, String id) {
+		if (tag.contains("@")) {
+			// a digest in the name is the same on all nodes
+			return tag.substring(tag.indexOf('@') + 1);
+		}
+		DaemonImages.Content content = this.images.content(id);
+		if (content == null) {
+			return null;
+		}
+		List<NodeName> older = (content.spellings().size() > 1) ? this.olderNodes.get() : List.of();
+		return this.index.all(tag)
+			.stream()
+			.filter((entry) -> content.spellings().contains(entry.content()))
+			.max(Comparator.comparing((ImageTag entry) -> older.contains(entry.node()))
+				.thenComparingLong(ImageTag::changed))
+			.map(ImageTag::content)
+			.orElse(older.isEmpty() ? content.identity() : content.spellings().getFirst());
+	}
+
+	private List<String> spellingsOf(DaemonImages.Tagged image) {
+		DaemonImages.Content content = image.tag().contains("@") ? null : this.images.content(image.id());
+		return (content != null) ? content.spellings() : List.of();
 	}
 
 	private ImageTag entry(DaemonImages.Tagged image, String content, String id, boolean isCopy) {
@@ -202,10 +245,12 @@ final class ImageTracker {
 				this.pushed.contains(tag), origin == ImageOrigin.UNKNOWN);
 	}
 
-	/** A partial image that has become whole is the same image, and no newer one. */
+	/** An image is no newer one because it has become whole, or has another spelling. */
 	private @Nullable ImageTag entryBefore(DaemonImages.Tagged image, String content) {
 		ImageTag before = this.isStarted ? this.mine.get(image.tag()) : this.tags.former(image.tag());
-		return (before != null && before.content().equals(image.id())) ? before.withContent(content) : before;
+		return (before != null
+				&& (before.content().equals(image.id()) || spellingsOf(image).contains(before.content())))
+						? before.withContent(content) : before;
 	}
 
 	/** Later than the last change of the tag, even if the nodes' clocks differ. */

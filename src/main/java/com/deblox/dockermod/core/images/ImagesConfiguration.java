@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.storage.StateFiles;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -103,8 +105,9 @@ class ImagesConfiguration {
 
 	@Bean
 	ImageTracker imageTracker(NodeName self, DaemonImages images, IdentityGuard identity, OwnTags tags,
-			ImageIndex index, ImageIdFilter ids, HazelcastInstance hazelcast) {
-		return new ImageTracker(images, self, identity, tags, index, ids, hazelcast.getCluster()::getClusterTime);
+			ImageIndex index, ImageIdFilter ids, HazelcastInstance hazelcast, Nodes nodes) {
+		return new ImageTracker(images, self, identity, tags, index, ids, hazelcast.getCluster()::getClusterTime,
+				() -> nodes.lacking(Capability.IMAGE_SPELLINGS));
 	}
 
 	@Bean(initMethod = "start")
@@ -121,6 +124,11 @@ class ImagesConfiguration {
 		events.addListener(trigger);
 		identity.onServingAgain(trigger::reconcileSoon);
 		imageTags.onEdited((key) -> trigger.reconcileSoon());
+		imageTags.addListener((key, before, now) -> {
+			if (now != null && tracker.mayRespell(now)) {
+				trigger.reconcileSoon();
+			}
+		});
 		return trigger;
 	}
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * as <a href="https://github.com/containerd/platforms">containerd</a> does for the
  * daemons. An empty part means any.
  */
-record Platform(String os, String architecture, String variant) {
+public record Platform(String os, String architecture, String variant) {
 
 	private static final Set<String> SYSTEMS = Set.of("linux", "windows", "darwin", "freebsd");
 
@@ -40,7 +40,7 @@ record Platform(String os, String architecture, String variant) {
 	 * Parses {@code os}, {@code architecture}, {@code os/architecture} or
 	 * {@code os/architecture/variant}. Returns {@code null} for other text.
 	 */
-	static @Nullable Platform parse(String text) {
+	public static @Nullable Platform parse(String text) {
 		List<String> parts = List.of(text.toLowerCase(Locale.ROOT).split("/", -1));
 		if (parts.size() > 3 || parts.contains("")) {
 			return null;
@@ -52,7 +52,7 @@ record Platform(String os, String architecture, String variant) {
 		return SYSTEMS.contains(first) ? new Platform(first, "", "") : of("", first, "");
 	}
 
-	static Platform of(DaemonInfo engine) {
+	public static Platform of(DaemonInfo engine) {
 		return of(engine.osType().toLowerCase(Locale.ROOT), engine.architecture().toLowerCase(Locale.ROOT), "");
 	}
 
@@ -69,7 +69,7 @@ record Platform(String os, String architecture, String variant) {
 	}
 
 	/** Whether an engine of this platform runs programs for another without emulation. */
-	boolean runs(Platform other) {
+	public boolean runs(Platform other) {
 		if (!other.os.isEmpty() && !this.os.isEmpty() && !other.os.equals(this.os)) {
 			return false;
 		}

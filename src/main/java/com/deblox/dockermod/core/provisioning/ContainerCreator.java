@@ -150,8 +150,8 @@ public final class ContainerCreator implements AutoCloseable {
 					missing = shared.images().isMissing(response) ? response : missing;
 				}
 			}
-			return (missing != null && mayTryAnother(shared, response)) ? copyAndCreate(shared, name, missing)
-					: response;
+			return (missing != null && mayTryAnother(shared, response))
+					? createWhereItRuns(shared, name, missing, assignments) : response;
 		}
 		finally {
 			assignments.done(assigned);
@@ -177,6 +177,21 @@ public final class ContainerCreator implements AutoCloseable {
 		return SingleCreate.isUnavailable(response) || shared.images().isMissing(response);
 	}
 
+	/** Goes on to the next node if the image exists only for another platform. */
+	private NodeResponse createWhereItRuns(SingleCreate.SharedOrder shared, @Nullable String name, NodeResponse missing,
+			Assignments assignments) {
+		NodeName node = Objects.requireNonNull(missing.node());
+		NodeResponse response = copyAndCreate(shared, name, missing);
+		for (NodeName next : assignments.alternatives(node)) {
+			if (response.isError() && shared.images().isForeignTo(node) && assignments.reserve(next)) {
+				node = next;
+				response = tryOn(next, shared, name);
+				response = shared.images().isMissing(response) ? copyAndCreate(shared, name, response) : response;
+			}
+		}
+		return response;
+	}
+
 	/**
 	 * Copies the image to the node that lacks it. The node refuses the copy if a client
 	 * has given the name to a newer image meanwhile, and then gets that one.
@@ -194,7 +209,7 @@ public final class ContainerCreator implements AutoCloseable {
 			}
 			response = tryOn(node, shared, name);
 		}
-		return response;
+		return shared.images().afterCopy(node, response);
 	}
 
 	private NodeResponse tryOn(NodeName node, SingleCreate.SharedOrder shared, @Nullable String name) {

@@ -136,6 +136,13 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 		return Objects.requireNonNullElse(copy.id(), image);
 	}
 
+	/** Creates the error for a copy that has arrived, and has not helped. */
+	static EngineException notRecognized(String image, NodeName target) {
+		return new EngineException(ErrorCode.NOT_COPIED, target, target + " got a copy of the image " + image
+				+ ", but does not take it for the newest image of that name: "
+				+ "wait until no build or pull changes it, and check that all nodes have the same version of DockerMod");
+	}
+
 	/**
 	 * Reports the progress of the long copies of a request, which otherwise goes to the
 	 * log.

@@ -146,6 +146,9 @@ public final class ImageReconciler implements AutoCloseable {
 		NodeName source = sources.getFirst();
 		long changed = this.index.lastChange(tag);
 		EngineException reason = this.copies.copy(tag, source, this.self, RequestContext.ofNode()).failure();
+		if (reason == null && this.index.isOutdated(tag, this.self) && this.index.lastChange(tag) == changed) {
+			reason = ImageCopier.notRecognized(tag, this.self);
+		}
 		if (reason == null) {
 			this.failures.remove(tag);
 			logger.info("This host got the image {} from {}", tag, source);

@@ -13,6 +13,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -21,6 +23,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.images.ImageTagFilter;
@@ -62,6 +65,9 @@ public final class ImageSupply {
 
 	/** The ids of copies on the nodes that do not know the image by its name. */
 	private final Map<NodeName, String> ids = new ConcurrentHashMap<>();
+
+	/** The nodes for whose platform neither a host nor a registry has the image. */
+	private final Set<NodeName> foreign = ConcurrentHashMap.newKeySet();
 
 	private final List<ImageSupply> mounted;
 
@@ -157,7 +163,8 @@ public final class ImageSupply {
 
 	private List<NodeResponse> find(List<NodeName> nodes) {
 		return this.sources.fanOut()
-			.find(nodes, inspect(), (this.order.asked() != null) ? this.sources.deadlines().waiting() : null);
+			.find(nodes, inspect().withPath(ImageDetails.withManifests(this.image)),
+					(this.order.asked() != null) ? this.sources.deadlines().waiting() : null);
 	}
 
 	boolean isOn(NodeName node) {
@@ -215,8 +222,16 @@ public final class ImageSupply {
 		// a deploy builds on this host, which may have read the layers for another target
 		others.sort(Comparator.comparing((other) -> !other.equals(this.sources.nodes().self())));
 		for (int i = 0; i < MAX_SOURCES; i++) {
-			NodeName source = holders(others).stream().findFirst().orElse(null);
+			List<ImageHolder> holders = describe(others);
+			NodeName source = holders.stream()
+				.filter((holder) -> holder.suits(engineOf(node)))
+				.min(Comparator.comparing((holder) -> holder.image().isPartial()))
+				.map(ImageHolder::node)
+				.orElse(null);
 			if (source == null) {
+				if (failure == null && !holders.isEmpty()) {
+					return pullOwnPlatform(node, holders.getFirst(), missing);
+				}
 				break;
 			}
 			others.remove(source);
@@ -232,6 +247,56 @@ public final class ImageSupply {
 		}
 		failure = (failure != null) ? failure : holderUnavailable(node);
 		return (failure != null) ? new NodeResponse.Failed(node, failure) : missing;
+	}
+
+	private synchronized List<ImageHolder> describe(List<NodeName> nodes) {
+		return holders(nodes).stream()
+			.flatMap((node) -> Stream.ofNullable(Objects.requireNonNull(this.found.get(node)).json())
+				.map((json) -> new ImageHolder(node, engineOf(node), new ImageDetails(json))))
+			.toList();
+	}
+
+	private @Nullable DaemonInfo engineOf(NodeName name) {
+		Node node = this.sources.nodes().find(name);
+		return (node != null) ? node.engine() : null;
+	}
+
+	/**
+	 * Pulls in place of a copy, because the other hosts have the image only for their own
+	 * platform.
+	 */
+	private @Nullable NodeResponse pullOwnPlatform(NodeName node, ImageHolder other, NodeResponse missing) {
+		String reason = "";
+		String tag = ImageReference.toTag(this.image);
+		if (tag != null && !ImageReference.isPrivate(tag) && !DockerFormat.isIdOrBeginning(this.image)
+				&& this.sources.index().onlyHolders(tag).isEmpty()) {
+			NodeResponse failure = this.failedPulls.contains(missing) ? missing
+					: PullResponse.failureOf(this.sources.fanOut().askOne(node, pull()));
+			if (failure == null) {
+				return null;
+			}
+			reason = ", and its pull failed (" + failure.errorMessage() + ")";
+		}
+		this.foreign.add(node);
+		return new NodeResponse.Failed(node,
+				new EngineException(ErrorCode.NOT_COPIED, node,
+						"The image " + this.image + " on " + other.node() + " is for " + other.image().platform()
+								+ ", which " + node + " cannot run" + reason
+								+ ": push an image for both platforms to a registry, or choose another node"));
+	}
+
+	/** Whether a node has got no copy, because the image is for another platform. */
+	boolean isForeignTo(NodeName node) {
+		return this.foreign.contains(node);
+	}
+
+	/**
+	 * Returns the response to a request after a copy. If the image is still missing, a
+	 * 404 would make the client pull an unrelated one.
+	 */
+	NodeResponse afterCopy(NodeName node, NodeResponse response) {
+		return isMissing(response) ? new NodeResponse.Failed(node, ImageCopier.notRecognized(this.image, node))
+				: response;
 	}
 
 	/**
@@ -314,8 +379,8 @@ public final class ImageSupply {
 		public NodeResponse supply(CreateOrder order, NodeName node, Supplier<NodeResponse> request) {
 			ImageSupply supply = new ImageSupply(order, this);
 			NodeResponse response = Objects.requireNonNullElseGet(supply.ensure(node), request);
-			return supply.isMissing(response) ? Objects.requireNonNullElseGet(supply.copyTo(node, response), request)
-					: response;
+			return supply.isMissing(response) ? Objects.requireNonNullElseGet(supply.copyTo(node, response),
+					() -> supply.afterCopy(node, request.get())) : response;
 		}
 
 	}

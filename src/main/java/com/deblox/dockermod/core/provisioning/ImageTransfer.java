@@ -23,6 +23,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.core.images.CheckedImageArchive;
 import com.deblox.dockermod.core.images.ImageExportFilter;
 import com.deblox.dockermod.core.images.ImageTagFilter;
 import org.jspecify.annotations.Nullable;
@@ -113,15 +114,14 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	@Override
 	public @Nullable String call() {
 		ImageDetails original;
-		try (EngineResponse inspected = this.source
-			.execute(request("GET", DockerPath.of("images", this.image, "json")))) {
+		try (EngineResponse inspected = this.source.execute(request("GET", ImageDetails.withManifests(this.image)))) {
 			if (inspected.isError()) {
 				return message(inspected);
 			}
 			original = new ImageDetails(JsonMapper.shared().readTree(inspected.readBody()));
 		}
 		String id = original.id();
-		if (tagOf(id) == null && idOnTarget(id) != null) {
+		if (tagOf(id) == null && isOnTarget(original)) {
 			this.id = id;
 			return null;
 		}
@@ -129,10 +129,16 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			return pull(original);
 		}
 		List<String> present = present(original.layers());
-		String failure = transfer(id, present);
+		String failure = transfer(original, present);
 		// the target may have removed these layers meanwhile, or have another compression
-		return (failure != null && !present.isEmpty() && !failure.contains(NO_SPACE)) ? transfer(id, List.of())
+		return (failure != null && !present.isEmpty() && !failure.contains(NO_SPACE)) ? transfer(original, List.of())
 				: failure;
+	}
+
+	/** A failed copy can have left a partial image. */
+	private boolean isOnTarget(ImageDetails original) {
+		ImageDetails copy = findOnTarget(original.id());
+		return !copy.isMissing() && (!copy.isPartial() || original.isPartial());
 	}
 
 	/** An id prefix looks like a name. */
@@ -147,8 +153,7 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	}
 
 	private ImageDetails findOnTarget(String reference) {
-		try (EngineResponse inspected = this.target
-			.execute(request("GET", DockerPath.of("images", reference, "json")))) {
+		try (EngineResponse inspected = this.target.execute(request("GET", ImageDetails.withManifests(reference)))) {
 			return new ImageDetails(inspected.isError() ? MissingNode.getInstance()
 					: JsonMapper.shared().readTree(inspected.readBody()));
 		}
@@ -170,17 +175,18 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			}
 		}
 		return "the containerd image store has not kept all its layers, and a pull failed (" + error
-				+ "): pull the image on all nodes";
+				+ "): pull the image on all nodes, or build it again";
 	}
 
-	private @Nullable String transfer(String id, List<String> present) {
+	private @Nullable String transfer(ImageDetails original, List<String> present) {
 		this.started = false;
-		EngineRequest save = request("GET", DockerPath.of("images", id, "get")).withStreaming(StreamOptions.ANSWER)
+		EngineRequest save = request("GET", DockerPath.of("images", original.id(), "get"))
+			.withStreaming(StreamOptions.ANSWER)
 			.withHeader(ImageTagFilter.COPY, "1")
 			.withHeader(ImageExportFilter.TARGET, this.targetName.value());
 		try (EngineResponse saved = this.source
 			.execute(present.isEmpty() ? save : save.withHeader(ImageTagFilter.WITHOUT, String.join(",", present)))) {
-			return saved.isError() ? message(saved) : load(saved, id, present);
+			return saved.isError() ? message(saved) : load(saved, original, present);
 		}
 	}
 
@@ -205,33 +211,46 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			.limit(most)
 			.distinct()
 			.filter((layer) -> !missing.contains(layer))
-			.map((layer) -> layer.asString("").substring(layer.asString("").indexOf(':') + 1))
+			.map(ImageTransfer::digits)
 			.toList();
 	}
 
-	private @Nullable String load(EngineResponse saved, String original, List<String> present) {
+	private static String digits(JsonNode layer) {
+		return layer.asString("").substring(layer.asString("").indexOf(':') + 1);
+	}
+
+	private @Nullable String load(EngineResponse saved, ImageDetails original, List<String> present) {
+		CheckedImageArchive archive = new CheckedImageArchive(new MonitoredStream(saved.body(), true),
+				(layer) -> present.contains(digits(original.layers().path(layer))));
+		PullResponse.Progress progress = send(archive, saved.node());
+		String copy = progress.loadedId();
+		if (archive.flaw() != null) {
+			return archive.flaw() + ": pull or build it again";
+		}
+		if (copy == null) {
+			return progress.loadError();
+		}
+		return (present.isEmpty() || findOnTarget(copy).isWhole()) ? tag(original.id(), copy) : "the copy lacks layers";
+	}
+
+	private PullResponse.Progress send(CheckedImageArchive archive, NodeName source) {
 		EngineRequest load = request("POST", DockerPath.of("images", "load").with("quiet", "0"))
 			.withHeader("Content-Type", "application/x-tar")
-			.withStreaming(StreamOptions.of(new MonitoredStream(saved.body(), true)));
+			.withStreaming(StreamOptions.of(archive));
 		try (EngineResponse loaded = this.target.execute(load)) {
-			if (loaded.isError()) {
-				return message(loaded);
-			}
-			PullResponse.Progress progress = PullResponse.read(new MonitoredStream(loaded.body(), false));
-			String copy = progress.loadedId();
-			if (copy == null) {
-				return progress.loadError();
-			}
-			return (!present.isEmpty() && findOnTarget(copy).isPartial()) ? "the copy lacks layers"
-					: tag(original, copy);
+			return loaded.isError() ? new PullResponse.Progress(message(loaded), "")
+					: PullResponse.read(new MonitoredStream(loaded.body(), false));
 		}
 		catch (EngineException ex) {
+			// the target only saw that its request ended early
 			String reason = this.sourceFailure;
 			if (reason != null) {
-				// the target only saw that its request ended early
-				throw new EngineException(ErrorCode.ENGINE_BROKE_OFF, saved.node(), reason, ex);
+				throw new EngineException(ErrorCode.ENGINE_BROKE_OFF, source, reason, ex);
 			}
-			throw ex;
+			if (archive.flaw() == null) {
+				throw ex;
+			}
+			return new PullResponse.Progress(archive.flaw(), "");
 		}
 	}
 

@@ -29,6 +29,12 @@ public final class PullResponse {
 
 	private static final Pattern LOADED = Pattern.compile("Loaded image ID: (sha256:[0-9a-f]{64})");
 
+	/**
+	 * The containerd store reports this failure of a load, as on a full disk, only as a
+	 * message.
+	 */
+	private static final String NOT_UNPACKED = "Error unpacking image ";
+
 	private PullResponse() {
 	}
 
@@ -51,8 +57,12 @@ public final class PullResponse {
 				if (object.has("errorDetail") || object.has("error")) {
 					error = object.path("errorDetail").path("message").asString(object.path("error").asString(""));
 				}
+				String message = object.path("stream").asString("");
+				if (message.startsWith(NOT_UNPACKED)) {
+					error = message.strip();
+				}
 				if (text.length() < MAX_TEXT) {
-					text.append(object.path("stream").asString(""));
+					text.append(message);
 				}
 			}
 		}

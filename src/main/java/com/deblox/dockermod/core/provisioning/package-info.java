@@ -13,7 +13,7 @@
  */
 @ApplicationModule(id = "provisioning",
 		allowedDependencies = { "images", "index", "networks", "placement", "rights", "routing", "membership", "peer",
-				"bytes", "capacity", "client", "engine", "formats", "labels", "settings", "tasks" })
+				"bytes", "capacity", "client", "docker", "engine", "formats", "labels", "settings", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.provisioning;
 

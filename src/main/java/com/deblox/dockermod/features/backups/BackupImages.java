@@ -203,7 +203,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, Registri
 	}
 
 	private List<NodeResponse> inspect(String name) {
-		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", name, "json"), RequestContext.ofNode(),
+		EngineRequest inspect = EngineRequest.of("GET", ImageDetails.withManifests(name), RequestContext.ofNode(),
 				this.sources.deadlines().quick());
 		return this.sources.fanOut().askNames(this.sources.nodes().up(), inspect);
 	}

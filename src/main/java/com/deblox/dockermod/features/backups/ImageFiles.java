@@ -12,9 +12,11 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.core.images.CheckedImageArchive;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
@@ -81,25 +83,38 @@ final class ImageFiles extends ProducedStream {
 		if (this.isClosed) {
 			response.close();
 		}
-		return new PieceFiles(response.body(), tree(this.id), "the daemon has sent nothing");
+		return new PieceFiles(new CheckedImageArchive(response.body()), tree(this.id), "the daemon has sent nothing");
 	}
 
 	/**
 	 * Gives a helper's host an image of the archive that it has unpacked, and returns the
 	 * id that it has there.
-	 * @throws DaemonError if the daemon refuses it
+	 * @throws DaemonError if it is not whole, or the daemon refuses it
 	 */
 	static String load(String id, HelperContainer unpacked) {
-		try (HelperCommand tar = unpacked.open(List.of(tree(id)), "dump");
-				EngineResponse response = patient(unpacked.host()).stream("POST",
-						DockerPath.of("images", "load").with("quiet", "1"), null, StreamOptions.of(tar))) {
+		try (HelperCommand tar = unpacked.open(List.of(tree(id)), "dump")) {
+			return load(new CheckedImageArchive(tar), unpacked.host());
+		}
+	}
+
+	private static String load(CheckedImageArchive archive, DataHost host) {
+		String error = null;
+		try (EngineResponse response = patient(host).stream("POST", DockerPath.of("images", "load").with("quiet", "1"),
+				null, StreamOptions.of(archive))) {
 			PullResponse.Progress progress = PullResponse.read(response.body());
 			String loaded = progress.loadedId();
-			if (loaded == null) {
-				throw new DaemonError(ErrorCode.CONFLICT.status(), String.valueOf(progress.loadError()));
+			if (loaded != null && archive.flaw() == null) {
+				return loaded;
 			}
-			return loaded;
+			error = progress.loadError();
 		}
+		catch (DaemonError | EngineException ex) {
+			if (archive.flaw() == null) {
+				throw ex;
+			}
+		}
+		throw new DaemonError(ErrorCode.CONFLICT.status(),
+				String.valueOf((archive.flaw() != null) ? archive.flaw() : error));
 	}
 
 	private static EngineClient patient(DataHost host) {

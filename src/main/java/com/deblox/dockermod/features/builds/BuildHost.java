@@ -14,11 +14,9 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.core.provisioning.PullResponse;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.MappingIterator;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -64,21 +62,12 @@ record BuildHost(NodeName self, EngineClient client) {
 	 */
 	void receiveImage(DockerPath path, InputStream upload) {
 		EngineClient patient = this.client.withDeadlines(() -> Deadline.whileActive(SILENCE));
-		String error = null;
-		try (EngineResponse response = patient.stream("POST", path, null, StreamOptions.of(upload));
-				MappingIterator<JsonNode> lines = JsonMapper.shared()
-					.readerFor(JsonNode.class)
-					.readValues(response.body())) {
+		try (EngineResponse response = patient.stream("POST", path, null, StreamOptions.of(upload))) {
 			// the node publishes the tags at the end of the answer
-			while (lines.hasNext()) {
-				error = lines.next().path("errorDetail").path("message").asString(error);
+			String error = PullResponse.read(response.body()).error();
+			if (error != null) {
+				throw failure(error);
 			}
-		}
-		catch (JacksonException ex) {
-			throw EngineException.brokeOff(this.self, ex);
-		}
-		if (error != null) {
-			throw failure(error);
 		}
 	}
 

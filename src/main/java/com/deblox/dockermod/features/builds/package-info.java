@@ -14,8 +14,9 @@
  * The node ends HTTP/2 on both sides, because it changes messages.
  */
 @ApplicationModule(id = "builds",
-		allowedDependencies = { "images", "rights", "routing", "tokens", "membership", "bytes", "client", "docker",
-				"engine", "findings", "formats", "labels", "linux", "outgoing", "settings", "storage", "tasks" })
+		allowedDependencies = { "images", "provisioning", "rights", "routing", "tokens", "membership", "bytes",
+				"client", "docker", "engine", "findings", "formats", "labels", "linux", "outgoing", "settings",
+				"storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.builds;
 

@@ -44,8 +44,12 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 	 * @return the reason, with the name of the node, or {@code null}
 	 */
 	@Nullable String findObstacle(boolean mayLeave) {
-return this.cluster.nodes().stream().filter((node) -> mayLeave || node.name().equals(this.cluster.self()))
-.filter((node) -> MountFeature.SUBPATH.isMissingIn(node.engine())).map((node) -> node.name() + " has a Docker before version 26").findFirst()
+		return this.cluster.nodes()
+			.stream()
+			.filter((node) -> mayLeave || node.name().equals(this.cluster.self()))
+			.filter((node) -> MountFeature.SUBPATH.isMissingIn(node.engine()))
+			.map((node) -> node.name() + " has a Docker before version 26")
+			.findFirst()
 			.orElse(null);
 	}
 

@@ -61,7 +61,7 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 					(verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE);
 		}
 		finally {
-			if (turn != null ) {
+			if (turn != null) {
 				this.turns.end(turn);
 			}
 		}

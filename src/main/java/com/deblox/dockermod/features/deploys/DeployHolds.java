@@ -139,6 +139,4 @@ final class DeployHolds {
 				.anyMatch((later) -> later.number() > deploy.number()));
 	}
 
-	
-
 }

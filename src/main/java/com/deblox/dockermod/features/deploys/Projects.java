@@ -230,8 +230,8 @@ public final class Projects implements Secrets.Deployments {
 	}
 
 	/** Returns the node that will deploy a project. */
-NodeName receiverOfBlobs(Target target) {
-return this.places.runnerOf(findForDeploy(target), target.context().caller());
+	NodeName receiverOfBlobs(Target target) {
+		return this.places.runnerOf(findForDeploy(target), target.context().caller());
 	}
 
 	/** Waits until no other change holds a project, and keeps it for the client. */

@@ -29,17 +29,20 @@ record FailoverImages(ImageSupply.Sources sources, RegistryLogins logins) {
 
 	/**
 	 * Returns the nodes on which a name or an id resolves to the image of a container.
+	 * Those that can send it come first.
 	 */
 	private List<NodeName> holders(String reference, CopyRecord copy, List<NodeName> nodes) {
-		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", reference, "json"),
-				RequestContext.ofNode(), this.sources.deadlines().quick());
+		EngineRequest inspect = EngineRequest.of("GET", ImageDetails.withManifests(reference), RequestContext.ofNode(),
+				this.sources.deadlines().quick());
 		List<NodeName> holders = new ArrayList<>();
+		List<NodeName> partial = new ArrayList<>();
 		for (NodeResponse response : this.sources.fanOut().find(nodes, inspect, null)) {
 			JsonNode image = response.json();
 			if (image != null && new ImageDetails(image).hasId(copy.summary().imageId())) {
-				holders.add(Objects.requireNonNull(response.node()));
+				(new ImageDetails(image).isPartial() ? partial : holders).add(Objects.requireNonNull(response.node()));
 			}
 		}
+		holders.addAll(partial);
 		return holders;
 	}
 

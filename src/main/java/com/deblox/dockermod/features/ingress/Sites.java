@@ -75,8 +75,11 @@ public final class Sites {
 	}
 
 	/** Finds a node whose stored report is from a version without middlewares. */
-Optional<NodeName> findOlderNode() {
-return reports().flatMap((report) -> report.replicas().stream()).filter((replica) -> replica.guard() == null).map((replica) -> new NodeName(replica.node())).findFirst();
+	Optional<NodeName> findOlderNode() {
+		return reports().flatMap((report) -> report.replicas().stream())
+			.filter((replica) -> replica.guard() == null)
+			.map((replica) -> new NodeName(replica.node()))
+			.findFirst();
 	}
 
 	/** Says why a site with these middlewares gets no requests at some or all hosts. */

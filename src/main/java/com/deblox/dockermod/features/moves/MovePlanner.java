@@ -199,8 +199,6 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		}
 	}
 
-	
-
 	/**
 	 * Refuses a target on which a published port is taken. The placement does not check
 	 * the ports if a request names its node.

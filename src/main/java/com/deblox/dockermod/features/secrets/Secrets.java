@@ -39,8 +39,6 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Secrets implements AutoCloseable {
 
-	
-
 	private static final Duration PATIENCE = Duration.ofSeconds(20);
 
 	private static final Logger logger = LoggerFactory.getLogger(Secrets.class);

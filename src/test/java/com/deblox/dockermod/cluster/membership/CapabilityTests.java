@@ -22,19 +22,20 @@ class CapabilityTests {
 		assertThat(attributes.getAttribute("dockermod.capabilities")).startsWith(
 				"SHARDS,FAILOVER,MOVES,UPDATES,PROBLEM_REPORTS,USER_BUILDS,TEAM_TOKENS,BACKUP_PLANS,RESTORE_CHOICES,"
 						+ "PROJECT_OWNERS,KEPT_IMAGES,FILE_MOUNTS,FOLDER_MOUNTS,VOLUME_HOMES,DEPLOYS,HOOKS,HISTORY,"
-						+ "RESTORE_STARTS,RESTORE_SUBFOLDERS,INGRESS,SNAPSHOTS,SECRETS,HOLDS,MIDDLEWARES,RESTORE_COPIES," + "BACKUP_LABELS,TRUSTED_PROXIES,SITE_OPTIONS,FULL_HOMES,RESTORE_DEPLOYS,BACKUP_TRIES");
+						+ "RESTORE_STARTS,RESTORE_SUBFOLDERS,INGRESS,SNAPSHOTS,SECRETS,HOLDS,MIDDLEWARES,RESTORE_COPIES,"
+						+ "BACKUP_LABELS,TRUSTED_PROXIES,SITE_OPTIONS,FULL_HOMES,RESTORE_DEPLOYS,BACKUP_TRIES");
 	}
 
 	@Test
 	void requireRefusesWhatAMemberHasNotPublishedUntilItIsLost() {
 		try (TestNode own = TestNode.start("own", null)) {
-			try (TestNode _ = TestNode.start("other", own,
-					(config) -> config.getMemberAttributeConfig()
-						.setAttribute(HazelcastSettings.CAPABILITIES,
-								String.join(",", OldestRelease.CAPABILITIES) + ",FULL_HOMES,SITE_OPTIONS,OF_A_NEWER_NODE"))) {
+			try (TestNode _ = TestNode.start("other", own, (config) -> config.getMemberAttributeConfig()
+				.setAttribute(HazelcastSettings.CAPABILITIES,
+						String.join(",", OldestRelease.CAPABILITIES) + ",FULL_HOMES,SITE_OPTIONS,OF_A_NEWER_NODE"))) {
 				assertThat(own.nodes.get("own").capabilities()).containsExactlyInAnyOrder(Capability.values());
 				Node other = own.nodes.get("other");
-				assertThat(other.capabilities()).containsExactlyInAnyOrder(Capability.FULL_HOMES, Capability.SITE_OPTIONS);
+				assertThat(other.capabilities()).containsExactlyInAnyOrder(Capability.FULL_HOMES,
+						Capability.SITE_OPTIONS);
 				assertThatExceptionOfType(EngineException.class)
 					.isThrownBy(() -> other.require(Capability.BACKUP_TRIES, "tries no backup"))
 					.withMessage("other has an older version of DockerMod, which tries no backup: upgrade other first");

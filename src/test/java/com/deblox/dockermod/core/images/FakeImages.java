@@ -31,6 +31,9 @@ final class FakeImages implements Engine {
 	/** The sources of images that are equal to others but for their ids. */
 	final Map<String, String> sources = new TreeMap<>();
 
+	/** The answers to an inspect, by image. */
+	final Map<String, String> answers = new TreeMap<>();
+
 	/** The images that it cannot read, because it lacks layers. */
 	final List<String> partial = new ArrayList<>();
 
@@ -105,6 +108,9 @@ final class FakeImages implements Engine {
 		}
 		String image = segments.getLast().equals("json") ? segments.get(1) : "";
 		String id = this.tags.getOrDefault(image, image);
+		if (this.answers.containsKey(id)) {
+			return answer(200, this.answers.get(id));
+		}
 		if (this.partial.contains(id)) {
 			return answer(200, "{\"Id\":\"" + id + "\",\"Descriptor\":{}}");
 		}

@@ -77,6 +77,10 @@ class ImageCopyLabTests extends LabTests {
 				.contains("version 2"));
 			assertThat(OverlayLab.docker("run --rm --pull never -e constraint:node==node3 " + image + " cat /version"))
 				.contains("version 2");
+			Path saved = this.folder.resolve("saved.tar");
+			MoveLab.onDaemon("node3", "save " + image + " -o", saved.toString());
+			assertThat(new CheckedImageArchive(Files.newInputStream(saved)))
+				.hasBinaryContent(Files.readAllBytes(saved));
 		}
 		finally {
 			lab.docker("node1", "rmi", "-f", image);
@@ -126,7 +130,8 @@ class ImageCopyLabTests extends LabTests {
 		Files.write(this.folder.resolve("base"), base);
 		// the label keeps hosts with builds from fetching the image in the background
 		Files.writeString(this.folder.resolve("Dockerfile"),
-				"FROM busybox\nLABEL org.testcontainers=true\nCOPY base /\nWORKDIR /bin\nCOPY version /\nWORKDIR /etc");
+				"FROM busybox\nLABEL org.testcontainers=true\nCOPY base /\nWORKDIR /bin\nCOPY version /\nWORKDIR /etc"
+						+ "\nHEALTHCHECK --interval=2s CMD true");
 		assertThat(buildAndRun("1", source, target)).isGreaterThan(BASE);
 		Instant start = Instant.now();
 

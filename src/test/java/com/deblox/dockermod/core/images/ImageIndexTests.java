@@ -82,6 +82,15 @@ class ImageIndexTests {
 		assertThat(this.index.holders("app:1")).containsExactly(ARM);
 	}
 
+	@Test
+	void isOutdatedWhenAnotherPlatformHasPulledLastComparesWithTheOwnOne() {
+		pulled("app:1", ARM, "old for arm", 1000);
+		pulled("app:1", ARM2, "new for arm", 2000);
+		pulled("app:1", AMD, "new for amd", 2001);
+		assertThat(List.of(ARM, ARM2, AMD)).filteredOn((host) -> this.index.isOutdated("app:1", host))
+			.containsExactly(ARM);
+	}
+
 	private void pulled(String tag, NodeName node, String content, long changed) {
 		ImageTag entry = new ImageTag(tag, node, content, content, false, changed, false);
 		this.map.put(entry.key(), entry);

@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.images;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -47,7 +48,7 @@ class StoredImageIdsTests {
 		OwnTags tags = new OwnTags(SELF, map, new DurableFile(this.folder.resolve("tags")));
 		ImageIndex index = new ImageIndex(map, (name) -> false, (name) -> "");
 		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
-				tags, index, new ImageIdFilter(map, () -> true), () -> 1000);
+				tags, index, new ImageIdFilter(map, () -> true), () -> 1000, List::of);
 	}
 
 }

@@ -56,7 +56,9 @@ class GuardFilterTests {
 	@Test
 	void candidatesWhenAMemberWouldIgnoreANamedRouteNameIt() {
 		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.SITE_OPTIONS))).given(nodes).all();
+		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.SITE_OPTIONS)))
+			.given(nodes)
+			.all();
 		Placement placement = this.cluster.placement(nodes);
 		ObjectNode spec = RoutingCluster.spec("alpine");
 		spec.putObject("Labels").put(Labels.MIDDLEWARES + ".admin", "staff");

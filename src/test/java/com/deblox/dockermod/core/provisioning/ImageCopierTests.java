@@ -126,7 +126,8 @@ class ImageCopierTests {
 		this.cluster.dockerB.engine()
 			.answers((request) -> request.path().segments().getLast().equals("tag")
 					? this.cluster.nodeB.engine.answer(201, "") : this.cluster.dockerB.execute(request));
-		assertThat(create("shop:1", 1, RoutingCluster.B).getFirst().status()).isEqualTo(404);
+		assertThat(failure(create("shop:1", 1, RoutingCluster.B).getFirst()))
+			.hasMessageStartingWith("b got a copy of the image shop:1, but does not take it");
 		assertThat(this.cluster.dockerB.asked()).filteredOn(LOAD::equals).hasSize(3);
 	}
 

@@ -1,7 +1,9 @@
 package com.deblox.dockermod.core.provisioning;
 
+import java.io.ByteArrayInputStream;
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.DaemonSamples;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.Requests;
@@ -42,6 +44,14 @@ class PullResponseTests {
 	void failureOfWhenDaemonRefusedReturnsItsResponse() {
 		NodeResponse refused = answer(404, "{\"message\":\"no\"}");
 		assertThat(PullResponse.failureOf(refused)).isSameAs(refused);
+	}
+
+	@Test
+	void loadedIdWhenTheImageIsNotUnpackedIsNull() {
+		PullResponse.Progress progress = PullResponse
+			.read(new ByteArrayInputStream(DaemonSamples.bytes("load-29-not-unpacked.jsonl")));
+		assertThat(progress.loadedId()).isNull();
+		assertThat(progress.loadError()).contains("failed to extract layer");
 	}
 
 	private static NodeResponse answer(int status, String body) {

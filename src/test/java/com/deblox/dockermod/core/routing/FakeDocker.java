@@ -1,17 +1,21 @@
 package com.deblox.dockermod.core.routing;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -91,7 +95,7 @@ public final class FakeDocker implements Engine {
 			return load(request);
 		}
 		if (path.segments().getLast().equals("get")) {
-			return answer(200, name(path.segments().get(1)));
+			return save(name(path.segments().get(1)));
 		}
 		if (path.segments().getLast().equals("tag")) {
 			String name = String.valueOf(path.parameter("repo"));
@@ -112,7 +116,17 @@ public final class FakeDocker implements Engine {
 		return answer(200, "[]");
 	}
 
-	/** The tar of an image is its name here. */
+	/** The archive of an image has only its name and a manifest. */
+	private EngineResponse save(String image) {
+		ByteArrayOutputStream tar = new ByteArrayOutputStream();
+		new TreeMap<>(Map.of("config", image, "manifest.json", "[{\"Config\": \"config\"}]")).forEach((name, text) -> {
+			tar.writeBytes(TarHeaders.of(TarHeaders.file(name, text.length(), 0, 0, 0, 0)));
+			tar.writeBytes(Arrays.copyOf(Requests.bytes(text), TarHeaders.BLOCK));
+		});
+		tar.writeBytes(new byte[TarHeaders.END]);
+		return EngineResponse.of(this.node, 200, Map.of(), tar.toByteArray());
+	}
+
 	private EngineResponse load(EngineRequest request) {
 		StreamOptions streaming = request.streaming();
 		InputStream upload = (streaming != null) ? streaming.upload() : null;
@@ -120,7 +134,8 @@ public final class FakeDocker implements Engine {
 			return answer(400, "{\"message\":\"nothing to load\"}");
 		}
 		try {
-			String image = new String(upload.readAllBytes(), StandardCharsets.UTF_8);
+			String image = new String(upload.readAllBytes(), TarHeaders.BLOCK, TarHeaders.BLOCK, StandardCharsets.UTF_8)
+				.trim();
 			this.images.add(id(image));
 			return answer(200, "{\"stream\":\"Loaded image ID: " + id(image) + "\"}\n");
 		}

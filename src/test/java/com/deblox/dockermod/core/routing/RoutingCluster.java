@@ -34,9 +34,10 @@ import com.deblox.dockermod.server.security.RoleRights;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.map.IMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
  * Three nodes that are members of one cluster, with fake daemons; and this package as the
@@ -144,8 +145,13 @@ public final class RoutingCluster {
 	}
 
 	public ContainerCreator creator(ImageIndex images) {
+		return creator(images, this.nodeA.nodes);
+	}
+
+	/** Returns a creator that sees the given nodes when it looks for an image. */
+	public ContainerCreator creator(ImageIndex images, Nodes nodes) {
 		return new ContainerCreator(this.accessCheck, this.placement, this.deadlines,
-				new ImageSupply.Sources(images, this.nodeA.nodes, this.fanOut, this.deadlines, this.copies),
+				new ImageSupply.Sources(images, nodes, this.fanOut, this.deadlines, this.copies),
 				new NetworkSupply(this.fanOut::askNames, networkUse(), this.deadlines::quick, OverlayPlanners.idle()),
 				new SingleCreate(this.fanOut, this.names, this.index, this.deadlines,
 						new VolumeSupply(IndexFixtures.resourceIndex(this.resources), this.fanOut, this.deadlines)),

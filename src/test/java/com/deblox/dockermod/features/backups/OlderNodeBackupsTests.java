@@ -33,6 +33,4 @@ class OlderNodeBackupsTests {
 		assertThat(cluster.engine("old").asked).isEmpty();
 	}
 
-	
-
 }

@@ -22,8 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("release-upgrade")
 class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 
-	
-
 	private static final String FILES = "/cluster/projects/shop/files?node=node1";
 
 	private static final String SHOP = """

@@ -156,9 +156,8 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	 */
 	public NodeName runnerOf(ProjectId project, Caller caller) {
 		Node home = this.cluster.node(project.node());
-		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() 
-				&& indexed(project.name(), caller)
-					.anyMatch((entry) -> homeOf(entry).equals(project.node()) && !entry.node().equals(home.name()));
+		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() && indexed(project.name(), caller)
+			.anyMatch((entry) -> homeOf(entry).equals(project.node()) && !entry.node().equals(home.name()));
 		return avoidsHome ? findSubstitute().filter((node) -> node.hasRoom() && !node.lacks(Capability.FULL_HOMES))
 			.map(Node::name)
 			.orElseGet(() -> readerOf(project)) : readerOf(project);
@@ -173,7 +172,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	private Optional<Node> findSubstitute() {
 		return this.cluster.nodes()
 			.stream()
-			.filter((node) -> node.state() == NodeState.UP )
+			.filter((node) -> node.state() == NodeState.UP)
 			.max(Comparator.comparing(Node::hasRoom).thenComparing((node) -> node.name().equals(self())));
 	}
 

@@ -167,12 +167,22 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 						+ adviceAfterFailure(run, image));
 			}
 		}
-		if (this.images.find(image.name(), run.context()).isPartial()) {
+		if (isPartial(image, hosts)) {
 			// no host can copy such an image, and a later pull would lack the client's
 			// login
 			this.cluster.executeOn(nodes.stream().map(Node::name).filter((node) -> !hosts.contains(node)).toList(),
 					pullOf(run, image));
 		}
+	}
+
+	private boolean isPartial(Wanted image, List<NodeName> hosts) {
+		return this.cluster
+			.executeOn(hosts,
+					EngineRequest.of("GET", ImageDetails.withManifests(image.name()), RequestContext.ofNode(),
+							this.deadlines.create()))
+			.stream()
+			.flatMap((response) -> Stream.ofNullable(response.json()))
+			.anyMatch((json) -> new ImageDetails(json).isPartial());
 	}
 
 	/** A restore can have written its data by now, and has no option for pulls. */

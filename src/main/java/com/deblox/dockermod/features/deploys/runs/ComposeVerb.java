@@ -44,8 +44,6 @@ public enum ComposeVerb {
 		return DockerPath.of("host", "compose", this.word);
 	}
 
-	
-
 	public boolean concernsDeploy() {
 		return this == DEPLOY || this == PREVIEW_DEPLOY;
 	}
@@ -53,7 +51,5 @@ public enum ComposeVerb {
 	public boolean concernsRollback() {
 		return this == ROLLBACK || this == PREVIEW_ROLLBACK;
 	}
-
-	
 
 }
