@@ -2,8 +2,6 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -19,6 +17,7 @@ import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
 import com.deblox.dockermod.features.deploys.rollout.Rollouts;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 
@@ -27,39 +26,18 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
  * discard the old. A failure between the journal and the record rolls it back. An apply
  * of the web UI and a rollback to an earlier version are deploys, too.
  */
-record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, JournalEntries entries,
-		DeployedFiles files, DeployPulls pulls, DeployPlanner planner, Rollouts rollouts, WholeDeploys whole,
-		DeployEndings endings, ServicePlacement placement) {
+record DeploySequence(DeployPreparation preparation, DeployChecks checks, JournalEntries entries, DeployedFiles files,
+		DeployPulls pulls, DeployPlanner planner, Rollouts rollouts, WholeDeploys whole, DeployEndings endings,
+		ServicePlacement placement) {
 
 	/** Returns once the files are saved. The rest goes on without the client. */
 	RunOutput start(DeployCall call) throws IOException, InterruptedException {
-		return start(call, UnaryOperator.identity(), (run, journal) -> {
+		try (ComposeRuns.Slot slot = this.preparation.hold(call)) {
+			DeployRun run = this.preparation.check(call, slot.output());
+			JournalWriter journal = this.preparation.journalOf(run);
 			changeFiles(run, journal);
-			return () -> changeContainers(run, journal);
-		});
-	}
-
-	/**
-	 * Holds the project, and runs some phases between the checks of the plan and of the
-	 * result.
-	 * @param phases runs those for which the client waits, and returns the rest
-	 */
-	RunOutput start(DeployCall call, UnaryOperator<DeployRun> adapt,
-			BiFunction<DeployRun, JournalWriter, Runnable> phases) throws IOException, InterruptedException {
-		Runnable release = this.holds.take(call.project(), call.kind(), call.turn(), call.context());
-		return this.runs.start(call.project(), call.context(), release, (progress) -> {
-			progress.concealWith(this.checks.concealer(call.project()));
-			this.endings.settleEarlier(call, progress);
-			DeployRun run = adapt.apply(this.checks.admit(call, progress));
-			JournalWriter journal = this.entries.writerFor(run, this.files.describe(run.plan(), run.context()));
-			Runnable rest = phases.apply(run, journal);
-			return () -> {
-				try (ImageCopier.Watch _ = this.pulls.showCopies(run, journal.journal())) {
-					journal.notingFailure(rest);
-				}
-				this.checks.checkResult(run);
-			};
-		});
+			return slot.start(() -> finish(run, journal));
+		}
 	}
 
 	private void changeFiles(DeployRun run, JournalWriter journal) {
@@ -73,6 +51,17 @@ record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, 
 			throw ex;
 		}
 		run.printWarningsAndVersions();
+	}
+
+	private void finish(DeployRun run, JournalWriter journal) {
+		try (ImageCopier.Watch _ = this.pulls.showCopies(run, journal.journal())) {
+			changeContainers(run, journal);
+		}
+		catch (DeployFailure ex) {
+			journal.noteFailure(ex);
+			throw ex;
+		}
+		this.checks.checkResult(run);
 	}
 
 	private void changeContainers(DeployRun run, JournalWriter journal) {

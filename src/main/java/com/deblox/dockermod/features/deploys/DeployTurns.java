@@ -19,7 +19,6 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * builds. A turn ends with its connection, or when its deploy has begun. Thread-safe.
  */
 final class DeployTurns {
+
+	private static final Duration LONGEST_WAIT = Duration.ofHours(6);
 
 	/** Longer than the command lets a build run. */
 	private static final Duration LONGEST_TURN = Duration.ofMinutes(130);
@@ -55,9 +56,9 @@ final class DeployTurns {
 	 */
 	EngineResponse open(NodeName self, ProjectId project, ProjectChange.Kind kind, Duration patience,
 			RequestContext context) {
-		if (patience.isNegative() || patience.compareTo(ComposeRuns.LONGEST_WAIT) > 0) {
-			throw BadRequests.badRequest("The time to wait is " + patience.toSeconds() + " s: use 0 to "
-					+ ComposeRuns.LONGEST_WAIT.toSeconds());
+		if (patience.isNegative() || patience.compareTo(LONGEST_WAIT) > 0) {
+			throw BadRequests
+				.badRequest("The time to wait is " + patience.toSeconds() + " s: use 0 to " + LONGEST_WAIT.toSeconds());
 		}
 		String id = UUID.randomUUID().toString();
 		ProjectChange change = this.deploys.changeOf(project, kind, id, context).asReservation();

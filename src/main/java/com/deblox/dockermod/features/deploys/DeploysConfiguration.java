@@ -48,10 +48,10 @@ import org.springframework.context.annotation.Import;
 		ProjectCatalog.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployRequests.class,
 		DeployImages.class, DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class,
 		Rollouts.class, WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class,
-		DeployTurns.class, DeployDispatch.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
-		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class,
-		FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class,
-		NetworkChanges.class, ComposeFilter.Services.class })
+		DeployTurns.class, DeployDispatch.class, DeployPreparation.class, DeploySequence.class, RestoreSequence.class,
+		ServicePlacement.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
+		LostInputs.class, FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class,
+		DeployAdmission.class, NetworkChanges.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

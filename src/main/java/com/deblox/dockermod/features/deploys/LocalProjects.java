@@ -66,21 +66,29 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 * images stay, which a restore needs. No recovery repeats a removal, because somebody
 	 * may have started the project again.
 	 */
-	RunOutput down(ProjectId project, RequestContext context) throws IOException, InterruptedException {
+	RunOutput down(ProjectId project, RequestContext context) {
 		this.places.checkAlone(project, context.caller(), Set.of());
-		RunOutput removal = this.runs.start(project, context,
-				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context), (progress) -> () -> {
-					remove(project, context, progress);
-					// no rollback may bring back the containers of a host that returns
-					// later, but a restore still owes the former data
-					this.history.unfinished(project)
-						.stream()
-						.filter((left) -> Objects.requireNonNull(left.journal()).data() == null)
-						.forEach((left) -> this.history
-							.put((left.state() == Deploy.State.DONE) ? left.with(null) : left.forgotten()));
-				});
-		this.history.closeFailures(project);
-		return removal;
+		try (ComposeRuns.Slot slot = this.runs.reserve(project, context,
+				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context))) {
+			slot.start(() -> {
+				remove(project, context, slot.output());
+				forgetUnfinished(project);
+			});
+			this.history.closeFailures(project);
+			return slot.output();
+		}
+	}
+
+	/**
+	 * No rollback may bring back the containers of a host that returns later, but a
+	 * restore still owes the former data.
+	 */
+	private void forgetUnfinished(ProjectId project) {
+		this.history.unfinished(project)
+			.stream()
+			.filter((left) -> Objects.requireNonNull(left.journal()).data() == null)
+			.forEach((left) -> this.history
+				.put((left.state() == Deploy.State.DONE) ? left.with(null) : left.forgotten()));
 	}
 
 	/** Refuses as {@link #down} does, or names the containers that it would remove. */

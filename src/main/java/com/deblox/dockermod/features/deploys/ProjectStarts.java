@@ -4,13 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
@@ -90,20 +87,8 @@ public final class ProjectStarts {
 	 */
 	public Outcome restore(ProjectId project, SavedProject saved, Map<String, String> images, DeployData data,
 			Consumer<JsonNode> progress, RequestContext context) {
-		AtomicBoolean keepsData = new AtomicBoolean();
-		return ComposeRuns.unchecked(() -> {
-			RunOutput output = this.sequence.start(callOf(project, DeployRequest.restore(saved, images, null), context),
-					data, keepsData);
-			output.forwardTo(progress);
-			String error = null;
-			try {
-				output.await(ComposeRuns.LONGEST_WAIT);
-			}
-			catch (DaemonError | EngineException ex) {
-				error = String.valueOf(ex.getMessage());
-			}
-			return new Outcome(keepsData.get(), error, output.tail().lines().toList());
-		});
+		return ComposeRuns.unchecked(() -> this.sequence
+			.run(callOf(project, DeployRequest.restore(saved, images, null), context), data, progress));
 	}
 
 	/**

@@ -2,12 +2,12 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.core.provisioning.ImageCopier;
+import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.journal.JournalEntries;
@@ -15,10 +15,15 @@ import com.deblox.dockermod.features.deploys.journal.JournalWriter;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
+import com.deblox.dockermod.features.deploys.rollout.FailedServices;
+import com.deblox.dockermod.features.deploys.rollout.Rollout;
 import com.deblox.dockermod.features.deploys.rollout.Rollouts;
+import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The phases of a deploy with data: hold, check, journal, pull, stop the old, data,
@@ -26,56 +31,80 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
  * it back. Only a project that had no containers keeps its data: once that is whole, or
  * once it is written if several services have some.
  */
-record RestoreSequence(DeploySequence deploys, JournalEntries entries, DeployedFiles files, DeployPulls pulls,
-		Rollouts rollouts, DeployEndings endings, LocalProjects projects, ServicePlacement placement) {
+record RestoreSequence(DeployPreparation preparation, DeployChecks checks, JournalEntries entries, DeployedFiles files,
+		DeployPulls pulls, Rollouts rollouts, DeployEndings endings, LocalProjects projects,
+		ServicePlacement placement) {
 
-	/**
-	 * Starts the run.
-	 * @param keepsData is set once no failure takes the data back
-	 */
-	RunOutput start(DeployCall call, DeployData data, AtomicBoolean keepsData)
+	/** Returns when the run has ended. If the caller is interrupted, the run goes on. */
+	ProjectStarts.Outcome run(DeployCall call, DeployData data, Consumer<JsonNode> listener)
 			throws IOException, InterruptedException {
-		return this.deploys.start(call, (run) -> run.with(run.plan().withoutOverlap(), data),
-				(run, journal) -> () -> change(run, data, journal, keepsData));
+		try (ComposeRuns.Slot slot = this.preparation.hold(call)) {
+			DeployRun run = this.preparation.check(call, slot.output()).restoring(data);
+			JournalWriter journal = this.preparation.journalOf(run);
+			RunOutput output = slot.start(() -> finish(run, data, journal));
+			output.forwardTo(listener);
+			String error = awaitError(output);
+			return new ProjectStarts.Outcome(journal.isCommitted(), error, output.tail().lines().toList());
+		}
 	}
 
-	private void change(DeployRun run, DeployData data, JournalWriter journal, AtomicBoolean keepsData) {
-		boolean isNew = run.plan().rows().isEmpty();
+	private void finish(DeployRun run, DeployData data, JournalWriter journal) {
+		try (ImageCopier.Watch _ = this.pulls.showCopies(run, journal.journal())) {
+			change(run, data, journal);
+		}
+		catch (DeployFailure ex) {
+			journal.noteFailure(ex);
+			throw ex;
+		}
+		this.checks.checkResult(run);
+	}
+
+	private void change(DeployRun run, DeployData data, JournalWriter journal) {
+		DataState reached = DataState.INCOMPLETE;
 		try {
-			journal.recordStart();
-			journal.announce(run.plan(), List.of());
-			journal.recordData(data.journal(false));
-			if (!isNew) {
-				this.pulls.pull(run, journal::notePulled);
-			}
-			data.stage();
-			Map<String, String> oldLogs = this.rollouts.restore(run, journal, () -> {
-				data.write(run.progress()::print);
-				this.placement.createVolumes(run.plan(), run.context());
-				this.files.save(run.plan(), journal.deploy(), run.context(), run.progress()::print);
-				keepsData.set(isNew && data.outlastsFailedDump());
-			}, (loader) -> {
-				if (isNew) {
-					this.pulls.pull(run.with(run.plan().upTo(Set.of(loader)), data), journal::notePulled);
-				}
-			}, () -> {
-				journal.recordData(data.journal(true));
-				keepsData.set(isNew);
-				prepareRest(run, journal);
-			});
-			journal.record(this.entries.success(run, journal.deploy(), List.of(), oldLogs));
+			prepare(run, data, journal);
+			Rollout rollout = this.rollouts.begin(run, run.plan(), journal);
+			rollout.stopOld();
+			write(run, data, journal);
+			reached = DataState.WRITTEN;
+			loadDumps(run, data, journal, rollout);
+			journal.recordData(data.journal(true));
+			reached = DataState.LOADED;
+			prepareRest(run, journal);
+			rollout.startRest(data);
+			journal.record(this.entries.success(run, journal.deploy(), List.of(), rollout.readOldLogs()));
 		}
 		catch (DaemonError | EngineException ex) {
-			if (!keepsData.getAndSet(false)) {
-				throw rollBack(run, journal, ex);
-			}
-			// if this fails, the journal stays, and the recovery rolls the data back
-			data.removeUnloaded();
-			keepsData.set(true);
-			throw this.endings.keepData(journal, ex);
+			throw keepsData(run, data, reached) ? keepData(data, journal, ex) : rollBack(run, journal, ex);
 		}
-		keepsData.set(true);
 		this.endings.discardOld(run, journal.deploy(), List.of());
+	}
+
+	/** Does what takes long while the old containers still run. */
+	private void prepare(DeployRun run, DeployData data, JournalWriter journal) {
+		journal.recordStart();
+		journal.announce(run.plan(), List.of());
+		journal.recordData(data.journal(false));
+		if (!isNew(run)) {
+			this.pulls.pull(run, journal::notePulled);
+		}
+		data.stage();
+	}
+
+	private void write(DeployRun run, DeployData data, JournalWriter journal) {
+		data.write(run.progress()::print);
+		this.placement.createVolumes(run.plan(), run.context());
+		this.files.save(run.plan(), journal.deploy(), run.context(), run.progress()::print);
+	}
+
+	private void loadDumps(DeployRun run, DeployData data, JournalWriter journal, Rollout rollout) {
+		FailedServices failed = new FailedServices(run.model(), keepsData(run, data, DataState.WRITTEN));
+		if (isNew(run)) {
+			for (String loader : data.loaders()) {
+				failed.start(loader, () -> this.pulls.pull(run.upTo(loader), journal::notePulled));
+			}
+		}
+		rollout.loadDumps(data, failed);
 	}
 
 	private void prepareRest(DeployRun run, JournalWriter journal) {
@@ -85,9 +114,24 @@ record RestoreSequence(DeploySequence deploys, JournalEntries entries, DeployedF
 		this.pulls.pull(run, journal::notePulled);
 	}
 
+	/** Decides whether the restored data stays after a failure. */
+	private static boolean keepsData(DeployRun run, DeployData data, DataState reached) {
+		return isNew(run) && switch (reached) {
+			case INCOMPLETE -> false;
+			case WRITTEN -> data.outlastsFailedDump();
+			case LOADED -> true;
+		};
+	}
+
+	private DeployFailure keepData(DeployData data, JournalWriter journal, RuntimeException cause) {
+		// if this fails, the journal stays, and the recovery rolls the data back
+		data.removeUnloaded();
+		return this.endings.keepData(journal, cause);
+	}
+
 	private DeployFailure rollBack(DeployRun run, JournalWriter journal, RuntimeException cause) {
 		DeployFailure failure = this.endings.rollBack(run, journal, cause);
-		if (run.plan().rows().isEmpty() && !failure.isPartial()) {
+		if (isNew(run) && !failure.isPartial()) {
 			try {
 				// its networks would tie the next attempt to this host
 				this.projects.remove(run.project(), run.context(), run.progress());
@@ -98,6 +142,33 @@ record RestoreSequence(DeploySequence deploys, JournalEntries entries, DeployedF
 			}
 		}
 		return failure;
+	}
+
+	private static boolean isNew(DeployRun run) {
+		return run.plan().rows().isEmpty();
+	}
+
+	private static @Nullable String awaitError(RunOutput output) throws InterruptedException {
+		try {
+			output.await();
+			return null;
+		}
+		catch (DaemonError | EngineException ex) {
+			return String.valueOf(ex.getMessage());
+		}
+	}
+
+	/** How far the restored data has come. */
+	private enum DataState {
+
+		INCOMPLETE,
+
+		/** The volumes, folders and files are in their places. */
+		WRITTEN,
+
+		/** The databases have their dumps, too. */
+		LOADED
+
 	}
 
 }

@@ -3,15 +3,18 @@ package com.deblox.dockermod.features.deploys;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.features.backups.ShopData;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Whatever happens to a restore at any of its steps, no container runs on the data of
@@ -89,6 +92,38 @@ class RestoreCrashTests {
 		assertThat(List.of(ShopData.MEDIA, ShopData.UPLOADS)).as(when).allMatch(isWhole);
 		assertThat(restore.host.containers().isEmpty()).as(when).isNotEqualTo(isWhole.test(ShopData.DATABASE));
 		return isWhole.test(ShopData.DATABASE);
+	}
+
+	/**
+	 * The caller removes the archive when the restore returns, and a load may take days.
+	 */
+	@Test
+	void restoreWhileItLoadsADumpWaitsWithoutALimitOfItsOwn() {
+		ShopRestore restore = ShopRestore.of(ShopRestore.Kind.START);
+		Thread caller = Thread.currentThread();
+		Set<Thread.State> states = ConcurrentHashMap.newKeySet();
+		restore.host.observer = () -> {
+			if (restore.host.data.read(ShopData.DATABASE).length() == 1) {
+				states.add(await().until(caller::getState,
+						Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING)::contains));
+			}
+		};
+		assertThat(restore.run().error()).isNull();
+		assertThat(states).containsExactly(Thread.State.WAITING);
+	}
+
+	@Test
+	void restoreThatAnotherNodeHasTakenOverReportsNoData() {
+		ShopRestore restore = ShopRestore.of(ShopRestore.Kind.START);
+		restore.host.refuses = (request) -> {
+			if (restore.host.containers().size() > 1) {
+				restore.shop.history.unfinished().forEach((running) -> restore.shop.history.put(running.failed()));
+			}
+			return false;
+		};
+		ProjectStarts.Outcome outcome = restore.run();
+		assertThat(outcome.error()).contains("another node has taken over");
+		assertThat(outcome.hasData()).isFalse();
 	}
 
 	@ParameterizedTest

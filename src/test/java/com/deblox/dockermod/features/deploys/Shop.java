@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -128,10 +127,11 @@ final class Shop {
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,
 				new HistoryImages(this.history, images, mock()), containers);
 		WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
-		this.sequence = new DeploySequence(holds, runs, this.checks, entries, deployed, mock(), planner, rollouts,
+		DeployPreparation preparation = new DeployPreparation(holds, runs, this.checks, endings, entries, deployed);
+		this.sequence = new DeploySequence(preparation, this.checks, entries, deployed, mock(), planner, rollouts,
 				whole, endings, mock());
-		this.starts = new ProjectStarts(checker, this.checks,
-				new RestoreSequence(this.sequence, entries, deployed, mock(), rollouts, endings, mock(), mock()));
+		this.starts = new ProjectStarts(checker, this.checks, new RestoreSequence(preparation, this.checks, entries,
+				deployed, mock(), rollouts, endings, mock(), mock()));
 		this.recovery = new DeployRecovery(this.history, holds, runs, settlement, whole, this.checks, this.store,
 				containers);
 	}
@@ -208,7 +208,7 @@ final class Shop {
 	}
 
 	String run(DeployCall call) {
-		Throwable failure = catchThrowable(() -> this.sequence.start(call).await(Duration.ofMinutes(1)));
+		Throwable failure = catchThrowable(() -> this.sequence.start(call).await());
 		return (failure instanceof DeployFailure end && end.isPartial()) ? "partial: " + failure
 				: Objects.toString(failure, "");
 	}

@@ -114,6 +114,19 @@ public final class JournalWriter {
 		this.deploy = this.history.record(next);
 	}
 
+	/** Ends the journal of a failed deploy, so that nobody rolls it back. */
+	public void endWithoutRollback() {
+		checkOwn();
+		Deploy failed = this.deploy.failed();
+		this.history.put(failed);
+		this.deploy = failed;
+	}
+
+	/** Whether the changes of the deploy stay, as a recovery would read it. */
+	public boolean isCommitted() {
+		return this.deploy.state() == Deploy.State.DONE || this.deploy.journal() == null;
+	}
+
 	/** Throws if another node has taken the deploy over. Any thread may call it. */
 	public void checkOwn() {
 		if (this.history.isTakenOver(this.first)) {
@@ -123,18 +136,9 @@ public final class JournalWriter {
 		}
 	}
 
-	/**
-	 * Does some work. If it fails, the history gets the error and the end of the output.
-	 */
-	public void notingFailure(Runnable work) {
-		try {
-			work.run();
-		}
-		catch (DeployFailure ex) {
-			this.history.noteFailure(this.first, this.progress.conceal(String.valueOf(ex.getMessage())),
-					this.progress.tail());
-			throw ex;
-		}
+	/** Gives the history the error and the end of the output. */
+	public void noteFailure(DeployFailure failure) {
+		this.history.noteFailure(this.first, this.progress.conceal(failure.getMessage()), this.progress.tail());
 	}
 
 }

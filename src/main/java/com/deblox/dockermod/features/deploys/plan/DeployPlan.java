@@ -95,7 +95,7 @@ public record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containe
 	}
 
 	/** Returns the plan of a restore, which has stopped all old containers first. */
-	public DeployPlan withoutOverlap() {
+	DeployPlan withoutOverlap() {
 		return with(this.steps.stream().map((step) -> step.with(step.action(), null, null)).toList());
 	}
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -25,8 +26,14 @@ public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progr
 		Map<String, Map<String, String>> formerVolumes, @Nullable DeployData data) {
 
 	/** Returns the run of a restore. */
-	public DeployRun with(DeployPlan plan, DeployData data) {
-		return new DeployRun(plan, this.context, this.progress, data.anonymousVolumes(), data);
+	public DeployRun restoring(DeployData data) {
+		return new DeployRun(this.plan.withoutOverlap(), this.context, this.progress, data.anonymousVolumes(), data);
+	}
+
+	/** Returns the part for one service, and for those that it depends on. */
+	public DeployRun upTo(String service) {
+		return new DeployRun(this.plan.upTo(Set.of(service)), this.context, this.progress, this.formerVolumes,
+				this.data);
 	}
 
 	public ProjectId project() {

@@ -15,7 +15,7 @@ import com.deblox.dockermod.features.deploys.runs.DeployFailure;
  * The services that fail while a restore starts its databases and loads their dumps.
  * Thread-safe.
  */
-final class FailedServices {
+public final class FailedServices {
 
 	private final ComposeModel model;
 
@@ -24,7 +24,7 @@ final class FailedServices {
 	private final Map<String, String> errors = new ConcurrentSkipListMap<>();
 
 	/** Unless the others go on, the first failure is thrown at once. */
-	FailedServices(ComposeModel model, boolean othersGoOn) {
+	public FailedServices(ComposeModel model, boolean othersGoOn) {
 		this.model = model;
 		this.othersGoOn = othersGoOn;
 	}
@@ -33,7 +33,7 @@ final class FailedServices {
 	 * Runs a step towards the start of a service, unless it or one that it depends on has
 	 * failed.
 	 */
-	void start(String service, Runnable step) {
+	public void start(String service, Runnable step) {
 		if (Dependency.closure(Set.of(service), this.model::dependencies).stream().noneMatch(this::contains)) {
 			attempt(service, step);
 		}

@@ -10,7 +10,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ import com.deblox.dockermod.features.deploys.runs.DeployFailure;
  * their dependencies. It removes no old container, so that either version can stay. Each
  * instance serves one run.
  */
-final class Rollout {
+public final class Rollout {
 
 	/**
 	 * After this time, a new service starts although one that it depends on is not well
@@ -83,23 +82,24 @@ final class Rollout {
 	}
 
 	/**
-	 * Executes the plan of a restore.
-	 * @param whenStopped runs when no container of the plan's services does
-	 * @param beforeLoader gets each service that loads a dump, before any starts
-	 * @param whenLoaded runs before the first service that no dump needs
+	 * Retires all containers of the plan's services, so that a restore can replace their
+	 * data.
 	 */
-	void restore(DeployData data, Runnable whenStopped, Consumer<String> beforeLoader, Runnable whenLoaded) {
+	public void stopOld() {
 		List<DeployStep> plan = this.run.plan().steps();
 		new Project(plan.stream().flatMap((step) -> this.state.replicas(step.service()).stream()).toList()).levels()
 			.reversed()
 			.forEach((level) -> this.old.retire(level, List.of()));
 		this.state.checkWanted();
-		whenStopped.run();
-		List<DeployStep> first = this.run.plan().upTo(data.loaders()).steps();
-		FailedServices failed = new FailedServices(this.run.model(),
-				this.state.before().isEmpty() && data.outlastsFailedDump());
-		data.loaders().forEach((service) -> failed.start(service, () -> beforeLoader.accept(service)));
-		changeAll(first, failed::start);
+	}
+
+	/**
+	 * Starts the services that have a dump, with those that they depend on, and loads the
+	 * dumps.
+	 * @throws DeployFailure if one of them has failed, also before this call
+	 */
+	public void loadDumps(DeployData data, FailedServices failed) {
+		changeAll(this.run.plan().upTo(data.loaders()).steps(), failed::start);
 		List<ContainerSummary> databases = this.state.list(this.state.started())
 			.stream()
 			.filter((row) -> data.loaders().contains(row.label(Labels.SERVICE))
@@ -108,8 +108,19 @@ final class Rollout {
 		databases.forEach((row) -> failed.attempt(row.label(Labels.SERVICE), () -> load(data, row)));
 		this.state.checkWanted();
 		failed.checkNone();
-		whenLoaded.run();
-		finish(plan.stream().filter((step) -> !first.contains(step)).toList());
+	}
+
+	/** Starts the services that {@link #loadDumps} has not needed, and waits for all. */
+	public void startRest(DeployData data) {
+		List<DeployStep> first = this.run.plan().upTo(data.loaders()).steps();
+		finish(this.run.plan().steps().stream().filter((step) -> !first.contains(step)).toList());
+	}
+
+	/** Returns the last lines of the replaced containers, by their names. */
+	public Map<String, String> readOldLogs() {
+		Set<String> retired = this.state.retired();
+		return ReplacedLogs.read(this.run, this.state.before().stream().filter((one) -> retired.contains(one.id())),
+				this.state.client());
 	}
 
 	private void load(DeployData data, ContainerSummary row) {

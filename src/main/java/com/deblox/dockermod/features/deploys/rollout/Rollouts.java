@@ -2,10 +2,7 @@ package com.deblox.dockermod.features.deploys.rollout;
 
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Consumer;
 
-import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.compose.ComposeCalls;
@@ -24,24 +21,17 @@ public record Rollouts(ComposeCalls compose, ProjectContainers containers, Deplo
 	 * @return the last lines of the replaced containers, by their names
 	 */
 	public Map<String, String> rollOut(DeployRun run, DeployPlan plan, JournalWriter writer) {
-		return rollOut(run, plan, writer, (rollout) -> rollout.run(plan.steps()));
+		Rollout rollout = begin(run, plan, writer);
+		rollout.run(plan.steps());
+		return rollout.readOldLogs();
 	}
 
-	/** As {@link #rollOut}, in the order of {@link Rollout#restore}. */
-	public Map<String, String> restore(DeployRun run, JournalWriter writer, Runnable whenStopped,
-			Consumer<String> beforeLoader, Runnable whenLoaded) {
-		return rollOut(run, run.plan(), writer, (rollout) -> rollout.restore(Objects.requireNonNull(run.data()),
-				whenStopped, beforeLoader, whenLoaded));
-	}
-
-	private Map<String, String> rollOut(DeployRun run, DeployPlan plan, JournalWriter writer, Consumer<Rollout> work) {
-		EngineClient client = this.containers.client(run.context());
-		writer.recordReplicas(plan, client);
+	/** Records the old containers, and leaves the phases of the rollout to the caller. */
+	public Rollout begin(DeployRun run, DeployPlan plan, JournalWriter writer) {
+		writer.recordReplicas(plan, this.containers.client(run.context()));
 		RolloutState state = new RolloutState(run, new Project(writer.before()), this.containers, writer::checkOwn);
 		NewReplicas fresh = new NewReplicas(run, writer.journal(), state, this.compose, this.containers, this.images);
-		work.accept(new Rollout(run, writer.journal(), state, fresh, this.lifecycle));
-		Set<String> retired = state.retired();
-		return ReplacedLogs.read(run, writer.before().stream().filter((one) -> retired.contains(one.id())), client);
+		return new Rollout(run, writer.journal(), state, fresh, this.lifecycle);
 	}
 
 	public WholeStart wholeStart(DeployRun run, Deploy deploy) {

@@ -1,10 +1,7 @@
 package com.deblox.dockermod.features.deploys.runs;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
@@ -21,9 +18,6 @@ import org.slf4j.LoggerFactory;
  * if its client disconnects, or if the client's token expires. Thread-safe.
  */
 public final class ComposeRuns {
-
-	/** The longest wait for a whole run, which can call compose many times. */
-	public static final Duration LONGEST_WAIT = Duration.ofHours(6);
 
 	private static final Logger logger = LoggerFactory.getLogger(ComposeRuns.class);
 
@@ -46,22 +40,19 @@ public final class ComposeRuns {
 	}
 
 	/**
-	 * Starts a run.
+	 * Reserves the place of a run, unless this host has too many.
 	 * @param release ends the hold of the project, also if the run is refused
 	 */
-	public RunOutput start(ProjectId project, RequestContext context, Runnable release, Preparation preparation)
-			throws IOException, InterruptedException {
-		List<Runnable> ends = new ArrayList<>(List.of(release));
-		RunOutput progress = new RunOutput(() -> ends.forEach(Runnable::run));
+	public Slot reserve(ProjectId project, RequestContext context, Runnable release) {
 		try {
-			ends.add(this.permits.acquire(context.caller())::close);
-			Runnable work = preparation.prepare(progress);
-			remember(project, progress);
-			Thread.ofPlatform().daemon().name("compose").start(() -> progress.end(run(work, context)));
-			return progress;
+			Runnable free = this.permits.acquire(context.caller())::close;
+			return new Slot(project, context, new RunOutput(() -> {
+				release.run();
+				free.run();
+			}));
 		}
-		catch (IOException | InterruptedException | RuntimeException | Error ex) {
-			progress.end(null);
+		catch (RuntimeException | Error ex) {
+			release.run();
 			throw ex;
 		}
 	}
@@ -103,12 +94,41 @@ public final class ComposeRuns {
 
 	}
 
-	/** The part of a run for which its client waits. An exception refuses the run. */
-	@FunctionalInterface
-	public interface Preparation {
+	/** The place of one run. Closing it gives it up, unless the run has started. */
+	public final class Slot implements AutoCloseable {
 
-		/** Returns the rest of the work. */
-		Runnable prepare(RunOutput progress) throws IOException, InterruptedException;
+		private final ProjectId project;
+
+		private final RequestContext context;
+
+		private final RunOutput output;
+
+		private boolean hasStarted;
+
+		private Slot(ProjectId project, RequestContext context, RunOutput output) {
+			this.project = project;
+			this.context = context;
+			this.output = output;
+		}
+
+		public RunOutput output() {
+			return this.output;
+		}
+
+		/** Does the work on a thread of its own, which then ends the output. */
+		public RunOutput start(Runnable work) {
+			remember(this.project, this.output);
+			Thread.ofPlatform().daemon().name("compose").start(() -> this.output.end(run(work, this.context)));
+			this.hasStarted = true;
+			return this.output;
+		}
+
+		@Override
+		public void close() {
+			if (!this.hasStarted) {
+				this.output.end(null);
+			}
+		}
 
 	}
 

@@ -13,7 +13,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.bytes.ProducedStream;
-import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import org.jspecify.annotations.Nullable;
 import org.springframework.modulith.NamedInterface;
@@ -93,9 +92,14 @@ public final class RunOutput {
 
 	/** Ends the run, with its failure or {@code null}. */
 	public synchronized void end(@Nullable RuntimeException failure) {
-		this.whenOver.run();
-		this.isOver = true;
-		this.failure = failure;
+		try {
+			this.whenOver.run();
+		}
+		finally {
+			this.isOver = true;
+			this.failure = failure;
+			notifyAll();
+		}
 		Map<String, Object> last = new LinkedHashMap<>(Map.of("done", true));
 		if (failure != null) {
 			last.put("error", conceal(String.valueOf(failure.getMessage())));
@@ -107,15 +111,14 @@ public final class RunOutput {
 		add(last);
 	}
 
-	/** Waits for the end of the run, and throws its failure. */
-	public synchronized void await(Duration limit) throws InterruptedException {
-		Deadline deadline = Deadline.in(limit);
-		while (!this.isOver && !deadline.isExpired()) {
-			wait(deadline.remaining().toMillis() + 1);
-		}
-		if (!this.isOver) {
-			throw new DeployFailure(
-					"Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end");
+	/**
+	 * Waits for the end of the run, and throws its failure. Each step of a run has a time
+	 * limit of its own. One for this wait would not end the run, and so tell nothing
+	 * about its outcome.
+	 */
+	public synchronized void await() throws InterruptedException {
+		while (!this.isOver) {
+			wait();
 		}
 		if (this.failure != null) {
 			throw conceal(this.failure);

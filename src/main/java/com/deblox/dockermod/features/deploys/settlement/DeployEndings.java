@@ -49,9 +49,9 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 
 	/** Ends a restore whose data is whole, and stays although a service does not run. */
 	public DeployFailure keepData(JournalWriter journal, RuntimeException cause) {
-		journal.checkOwn();
-		this.history.put(journal.deploy().failed());
-		this.settlement.confirmData(journal.journal());
+		Deploy.Journal last = journal.journal();
+		journal.endWithoutRollback();
+		this.settlement.confirmData(last);
 		return DeployFailure.partial(String.valueOf(cause.getMessage()), List.of());
 	}
 

@@ -1,9 +1,9 @@
 package com.deblox.dockermod.features.deploys.runs;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -12,8 +12,6 @@ import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-
-import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -54,27 +52,34 @@ class ComposeRunsTests {
 	}
 
 	@Test
-	void startWhenWorkThrowsAnErrorEndsTheRun() throws Exception {
+	void startWhenWorkThrowsAnErrorEndsTheRun() {
 		ProjectId project = new ProjectId("a", "ada", "node1");
 		AtomicBoolean isReleased = new AtomicBoolean();
-		RunOutput run = this.runs.start(project, ADA, () -> isReleased.set(true), (progress) -> () -> {
+		RunOutput run = this.runs.reserve(project, ADA, () -> isReleased.set(true)).start(() -> {
 			throw new StackOverflowError("too deep");
 		});
-		assertThatExceptionOfType(DeployFailure.class).isThrownBy(() -> run.await(Duration.ofSeconds(30)))
-			.withMessageEndingWith("too deep");
+		assertThatExceptionOfType(DeployFailure.class).isThrownBy(run::await).withMessageEndingWith("too deep");
 		assertThat(isReleased).isTrue();
 	}
 
 	@Test
-	void awaitWhenRunGoesOnFailsAfterTheLimit() {
-		assertThatExceptionOfType(DeployFailure.class)
-			.isThrownBy(() -> start("a", "ada", ADA).await(Duration.ofMillis(10)))
-			.withMessageStartingWith("Compose has not ended");
+	void reserveWhenRunIsGivenUpOrRefusedEndsItsHold() {
+		ProjectId project = new ProjectId("c", "ada", "node1");
+		AtomicInteger released = new AtomicInteger();
+		this.runs.reserve(project, ADA, released::incrementAndGet).close();
+		start("a", "ada", ADA);
+		start("b", "ada", ADA);
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> this.runs.reserve(project, ADA, released::incrementAndGet));
+		assertThat(released).hasValue(2);
+		assertThat(this.runs.last(project)).isNull();
 	}
 
 	private RunOutput start(String name, String owner, RequestContext context) {
-		return ThrowingSupplier.of(() -> this.runs.start(new ProjectId(name, owner, "node1"), context, () -> {
-		}, (progress) -> this.health::join)).get();
+		try (ComposeRuns.Slot slot = this.runs.reserve(new ProjectId(name, owner, "node1"), context, () -> {
+		})) {
+			return slot.start(this.health::join);
+		}
 	}
 
 	private void assertIsBusy(String name, String owner, RequestContext context) {
