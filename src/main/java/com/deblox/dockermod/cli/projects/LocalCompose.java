@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -106,15 +107,10 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		Map<String, String> values = new TreeMap<>();
 		model.at("/services/probe/environment").forEachEntry((name, value) -> {
 			if (!value.isNull()) {
-				values.put(name, text(value));
+				values.put(name, ComposeText.of(value));
 			}
 		});
 		return values;
-	}
-
-	/** Reads a text of a model, in which compose doubles each dollar sign. */
-	static String text(JsonNode value) {
-		return value.asString("").replace("$$", "$");
 	}
 
 	private JsonNode read(ProcessBuilder command, String input) {

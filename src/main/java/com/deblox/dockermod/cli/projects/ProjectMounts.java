@@ -10,6 +10,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.cli.CommandException;
 import tools.jackson.databind.JsonNode;
 
@@ -64,19 +67,18 @@ final class ProjectMounts {
 	}
 
 	private static void visit(JsonNode model, BiConsumer<String, Boolean> visitor) {
-		for (JsonNode service : model.path("services")) {
-			for (JsonNode mount : service.path("volumes")) {
-				if (mount.path("type").asString("").equals("bind")) {
-					visitor.accept(LocalCompose.text(mount.path("source")), !mount.path("read_only").asBoolean(false));
-				}
-			}
+		for (ComposeService service : ComposeService.allOf(model).toList()) {
+			service.mounts()
+				.filter(ComposeMount::isBind)
+				.forEach((mount) -> visitor.accept(mount.source(), !mount.isReadOnly()));
 			// a secret that only a build uses stays on this machine
 			for (String section : List.of("configs", "secrets")) {
-				service.path(section)
+				service.json()
+					.path(section)
 					.valueStream()
 					.map((use) -> model.path(section).path(use.path("source").asString("")).path("file"))
 					.filter(JsonNode::isString)
-					.forEach((file) -> visitor.accept(LocalCompose.text(file), false));
+					.forEach((file) -> visitor.accept(ComposeText.of(file), false));
 			}
 		}
 	}

@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
@@ -148,11 +152,28 @@ public final class ComposeModel {
 	}
 
 	/** Returns the volumes that compose creates. */
-	public List<JsonNode> volumes() {
+	public Stream<ComposeVolume> volumes() {
 		return this.json.path("volumes")
-			.valueStream()
-			.filter((volume) -> !volume.path("external").asBoolean(false))
-			.toList();
+			.propertyNames()
+			.stream()
+			.map(this::volume)
+			.filter(ComposeVolume::isCreatedByCompose);
+	}
+
+	public ComposeVolume volume(String key) {
+		return ComposeVolume.of(this.json, key);
+	}
+
+	public ComposeService service(String name) {
+		return new ComposeService(name, entry("services", name));
+	}
+
+	public Stream<ComposeService> allServices() {
+		return ComposeService.allOf(this.json);
+	}
+
+	private Stream<ComposeMount> mounts() {
+		return allServices().flatMap(ComposeService::mounts);
 	}
 
 	public Map<String, ObjectNode> services() {
@@ -162,11 +183,11 @@ public final class ComposeModel {
 	}
 
 	public static String text(JsonNode value) {
-		return value.asString("").replace("$$", "$");
+		return ComposeText.of(value);
 	}
 
 	public static long replicas(JsonNode service) {
-		return Math.clamp(service.path("scale").asLong(service.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
+		return new ComposeService("", service).replicas();
 	}
 
 	/**
@@ -175,14 +196,9 @@ public final class ComposeModel {
 	 * to read it.
 	 */
 	public boolean isSecret(String name) {
-		boolean isMounted = services().values()
-			.stream()
-			.flatMap((service) -> service.path("volumes").valueStream())
-			.anyMatch((mount) -> text(mount.path("source")).endsWith("/" + name));
+		boolean isMounted = mounts().anyMatch((mount) -> mount.source().endsWith("/" + name));
 		return ENV_FILE.matcher(name).find() || (name.contains("env") && !isMounted)
-				|| this.json.path("secrets")
-					.valueStream()
-					.anyMatch((secret) -> text(secret.path("file")).endsWith("/" + name));
+				|| all("secrets").anyMatch((secret) -> text(secret.path("file")).endsWith("/" + name));
 	}
 
 	public List<String> images() {
@@ -255,10 +271,7 @@ public final class ComposeModel {
 
 	/** Returns the sources of the mounts to which a service may write. */
 	public Set<String> writtenPaths() {
-		return all("services").flatMap((service) -> service.path("volumes").valueStream())
-			.filter((mount) -> !mount.path("read_only").asBoolean(false))
-			.map((mount) -> text(mount.path("source")))
-			.collect(Collectors.toSet());
+		return mounts().filter((mount) -> !mount.isReadOnly()).map(ComposeMount::source).collect(Collectors.toSet());
 	}
 
 	/**
@@ -293,10 +306,7 @@ public final class ComposeModel {
 
 	/** Returns the owners that the labels of the services name. */
 	public Set<String> owners() {
-		return services().values()
-			.stream()
-			.map((service) -> text(service.path("labels").path(Caller.OWNER)))
-			.collect(Collectors.toSet());
+		return allServices().map((service) -> service.label(Caller.OWNER)).collect(Collectors.toSet());
 	}
 
 	/**
@@ -372,9 +382,7 @@ public final class ComposeModel {
 	public void dropVolumesOf(Collection<String> names) {
 		names
 			.forEach((name) -> entry("services", name).asObjectOpt().ifPresent((service) -> service.remove("volumes")));
-		section("volumes").retain(all("services").flatMap((service) -> service.path("volumes").valueStream())
-			.map((mount) -> mount.path("source").asString(""))
-			.toList());
+		section("volumes").retain(mounts().map(ComposeMount::source).toList());
 	}
 
 	/** Whether a service gets any file from the folder of the project on the host. */
@@ -391,8 +399,7 @@ public final class ComposeModel {
 			.flatMap((section) -> service.path(section)
 				.valueStream()
 				.map((use) -> entry(section, use.path("source").asString("")).path("file")));
-		return Stream.concat(files, service.path("volumes").valueStream().map((mount) -> mount.path("source")))
-			.map(ComposeModel::text)
+		return Stream.concat(files.map(ComposeText::of), service(name).mounts().map(ComposeMount::source))
 			.filter((path) -> path.startsWith("/"));
 	}
 

@@ -201,10 +201,6 @@ public final class ComposeProgram {
 			this(arguments, variables, input, "{}");
 		}
 
-		public Command withConfig(String config) {
-			return new Command(this.arguments, this.variables, this.input, config);
-		}
-
 	}
 
 	/**

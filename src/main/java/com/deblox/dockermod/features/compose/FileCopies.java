@@ -2,12 +2,15 @@ package com.deblox.dockermod.features.compose;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.server.web.BadRequests;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -27,7 +30,8 @@ record FileCopies(ComposeModel model, String obstacle) {
 
 	void add(MountedFiles.Use use, Consumer<String> warn) {
 		ObjectNode service = (ObjectNode) this.model.entry("services", use.service());
-		String target = path(use.entry().path("target"));
+		ComposeService view = this.model.service(use.service());
+		String target = path(ComposeText.of(use.entry().path("target")));
 		String gets = "The service " + use.service() + " gets a copy of " + use.source() + " and no mount, because "
 				+ this.obstacle + ". ";
 		if (service.path("read_only").asBoolean(false)) {
@@ -35,13 +39,13 @@ record FileCopies(ComposeModel model, String obstacle) {
 					gets + "Compose cannot copy it with \"read_only:\": upgrade that host, or remove that line");
 		}
 		List<String> temporary = Stream
-			.concat(service.path("tmpfs").valueStream().map(FileCopies::path), targets(service, "tmpfs"))
+			.concat(view.tmpfsPaths().map(FileCopies::path), targets(view, ComposeMount::isTmpfs))
 			.toList();
 		if (UnixPaths.isIn(target, temporary) || UnixPaths.isIn(target, OF_DOCKER)) {
 			throw BadRequests.badRequest(gets + "A tmpfs or a mount of Docker would hide " + target
 					+ ": upgrade that host, or choose another path");
 		}
-		if (UnixPaths.isIn(target, Stream.concat(targets(service, "volume"), targets(service, "bind")).toList())) {
+		if (UnixPaths.isIn(target, targets(view, (mount) -> mount.isVolume() || mount.isBind()).toList())) {
 			warn.accept(gets + "The copy replaces " + target + " in the volume or folder that has this path.");
 		}
 		else if (use.isWritable()) {
@@ -60,19 +64,16 @@ record FileCopies(ComposeModel model, String obstacle) {
 		service.withArrayProperty("configs").add(use.entry().put("source", name));
 	}
 
-	private static Stream<String> targets(JsonNode service, String type) {
-		return service.path("volumes")
-			.valueStream()
-			.filter((mount) -> mount.path("type").asString("").equals(type))
-			.map((mount) -> path(mount.path("target")));
+	private static Stream<String> targets(ComposeService service, Predicate<ComposeMount> kind) {
+		return service.mounts().filter(kind).map((mount) -> path(mount.target()));
 	}
 
 	/**
 	 * Normalizes a target: drops the options of a tmpfs, and resolves {@code /var/run},
 	 * which is a link in nearly all images.
 	 */
-	private static String path(JsonNode target) {
-		return UnixPaths.clean(ComposeModel.text(target).split(":", 2)[0]).replaceFirst("^/var/run(?=/|$)", "/run");
+	private static String path(String target) {
+		return UnixPaths.clean(target.split(":", 2)[0]).replaceFirst("^/var/run(?=/|$)", "/run");
 	}
 
 }

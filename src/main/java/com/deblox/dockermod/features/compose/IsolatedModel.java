@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -137,7 +140,8 @@ public final class IsolatedModel {
 				trial.refuse(name, "had no container");
 			}
 			trial.mount(name, (ObjectNode) service);
-			if (!hasSubpaths && service.path("volumes").findValuesAsString("source").contains(FOLDERS)) {
+			if (!hasSubpaths
+					&& new ComposeService(name, service).mounts().map(ComposeMount::source).anyMatch(FOLDERS::equals)) {
 				trial.refuse(name, "mounts a folder, whose copy needs Docker 26");
 			}
 		});
@@ -249,8 +253,7 @@ public final class IsolatedModel {
 	}
 
 	private String folderOf(String volume) {
-		JsonNode options = this.model.path("volumes").path(volume).path("driver_opts");
-		return options.path("o").asString("").contains("bind") ? ComposeModel.text(options.path("device")) : "";
+		return ComposeVolume.of(this.model, volume).folder().orElse("");
 	}
 
 	private static boolean isTmpfs(JsonNode volume) {

@@ -2,15 +2,14 @@ package com.deblox.dockermod.features.compose;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.server.web.BadRequests;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds the settings of a project that cannot work in the node's sandbox.
  */
-record ModelCheck(Map<String, ObjectNode> services) {
+record ModelCheck(List<ComposeService> services) {
 
 	private static final int MOST_CONTAINERS = 500;
 
@@ -26,21 +25,20 @@ record ModelCheck(Map<String, ObjectNode> services) {
 			throw BadRequests
 				.badRequest("The project has no service: add one, or choose a profile with COMPOSE_PROFILES in .env");
 		}
-		if (services().values().stream().mapToLong(ComposeModel::replicas).sum() > MOST_CONTAINERS) {
+		if (services().stream().mapToLong(ComposeService::replicas).sum() > MOST_CONTAINERS) {
 			throw BadRequests.badRequest("The project has more than " + MOST_CONTAINERS
 					+ " containers: split it, or start it with the docker command");
 		}
 		List<String> warnings = new ArrayList<>();
-		services().forEach((name, service) -> {
+		services().forEach((service) -> {
+			String name = service.name();
 			for (String key : REFUSED) {
 				if (service.has(key)) {
 					throw BadRequests.badRequest("The service " + name + " has \"" + key
 							+ ":\", which needs programs or files of the host: remove it, or start the project with the docker command");
 				}
 			}
-			if (service.path("volumes")
-				.valueStream()
-				.anyMatch((mount) -> (ComposeModel.text(mount.path("source")) + "/").contains("/~/"))) {
+			if (service.mounts().anyMatch((mount) -> (mount.source() + "/").contains("/~/"))) {
 				throw BadRequests.badRequest("The service " + name
 						+ " mounts a path with ~, and compose has no home folder here: write the whole path");
 			}

@@ -85,7 +85,7 @@ public final class ModelLoader {
 		this.asRead = ModelDigest.settings(read);
 		model.setClient(this.options);
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
-		this.warnings.addAll(new ModelCheck(model.services()).run(files.containsKey(DeployOptions.FILE)));
+		this.warnings.addAll(new ModelCheck(model.allServices().toList()).run(files.containsKey(DeployOptions.FILE)));
 		this.warnings
 			.addAll(new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : files, mounted)
 				.embed(this.hosts));

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -88,7 +89,7 @@ final class MountedFiles {
 	List<String> embed(FileHosts hosts) {
 		List<Use> uses = new ArrayList<>();
 		this.model.services().forEach((name, service) -> {
-			uses.addAll(take(service, "volumes", (mount) -> ofBind(name, mount)));
+			uses.addAll(take(service, "volumes", (mount) -> ofBind(name, new ComposeMount(mount))));
 			uses.addAll(take(service, "configs", (use) -> of(name, "configs", "/", use)));
 			uses.addAll(take(service, "secrets", (use) -> of(name, "secrets", "/run/secrets/", use)));
 		});
@@ -147,7 +148,7 @@ final class MountedFiles {
 	}
 
 	private String ownerOf(Use use) {
-		String named = ComposeModel.text(this.model.entry("services", use.service()).path("labels").path(Caller.OWNER));
+		String named = this.model.service(use.service()).label(Caller.OWNER);
 		return named.isEmpty() ? this.project.owner() : named;
 	}
 
@@ -163,10 +164,11 @@ final class MountedFiles {
 		return uses;
 	}
 
-	private @Nullable Use ofBind(String service, JsonNode mount) {
-		String source = ComposeModel.text(mount.path("source"));
-		ObjectNode entry = JsonNodeFactory.instance.objectNode().put("target", mount.path("target").asString(""));
-		boolean isWritable = !mount.path("read_only").asBoolean(false);
+	private @Nullable Use ofBind(String service, ComposeMount mount) {
+		String source = mount.source();
+		ObjectNode entry = JsonNodeFactory.instance.objectNode()
+			.put("target", mount.json().path("target").asString(""));
+		boolean isWritable = !mount.isReadOnly();
 		if (this.snapshots.containsKey(source)) {
 			return use(service, source, entry, isWritable);
 		}

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
@@ -57,26 +59,26 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 		NodeName home = new NodeName(plan.project().node());
 		for (String name : plan.services(DeployStep.Action.CREATE, DeployStep.Action.RECREATE)) {
 			JsonNode service = plan.model().entry("services", name);
-			List<String> keys = service.path("volumes").findValuesAsString("source");
-			List<String> missing = keys.stream()
-				.distinct()
-				.filter((key) -> isNewAndPlain(plan.model().entry("volumes", key)))
+			List<ComposeVolume> volumes = plan.model()
+				.service(name)
+				.mounts()
+				.filter(ComposeMount::hasSource)
+				.map((mount) -> plan.model().volume(mount.source()))
 				.toList();
-			missing
-				.forEach((key) -> releaseIfRemoved(ComposeModel.text(plan.model().entry("volumes", key).path("name")),
-						context));
+			List<ComposeVolume> missing = volumes.stream().distinct().filter(this::isNewAndPlain).toList();
+			missing.forEach((volume) -> releaseIfRemoved(volume.name(), context));
 			if (!missing.isEmpty()) {
-				NodeName preferred = keys.stream()
-					.filter((key) -> !key.endsWith(FileVolume.KEY))
-					.flatMap((key) -> holders(plan.model().entry("volumes", key)).stream())
+				NodeName preferred = volumes.stream()
+					.filter((volume) -> !volume.key().endsWith(FileVolume.KEY))
+					.flatMap((volume) -> holders(volume).stream())
 					.findFirst()
 					.orElse(home);
 				hostsFor(service, home, context.privileged()).stream()
 					.filter((host) -> !host.equals(home))
 					.flatMap((any) -> hostsFor(service, preferred, context.privileged()).stream())
-					.forEach((host) -> missing.forEach((key) -> this.hosts.open(host, context.privileged())
+					.forEach((host) -> missing.forEach((volume) -> this.hosts.open(host, context.privileged())
 						.client()
-						.createVolume(specOf(key, plan))));
+						.createVolume(specOf(volume, plan))));
 			}
 		}
 	}
@@ -93,30 +95,28 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 		}
 	}
 
-	private Set<NodeName> holders(JsonNode volume) {
-		return this.resources.nodes(ResourceEntry.Kind.VOLUME, ComposeModel.text(volume.path("name")));
+	private Set<NodeName> holders(ComposeVolume volume) {
+		return this.resources.nodes(ResourceEntry.Kind.VOLUME, volume.name());
 	}
 
 	/**
 	 * Any other volume is left to compose, whose request the hosts check against the
 	 * client's rights.
 	 */
-	private boolean isNewAndPlain(JsonNode volume) {
-		String name = ComposeModel.text(volume.path("name"));
-		return volume.isObject() && !volume.path("external").asBoolean(false)
-				&& volume.path("driver").asString("local").equals("local") && volume.path("driver_opts").isEmpty()
-				&& Stream.concat(Stream.of(name), volume.path("labels").propertyNames().stream())
+	private boolean isNewAndPlain(ComposeVolume volume) {
+		String name = volume.name();
+		return volume.isCreatedByCompose() && volume.driver().equals("local") && volume.options().isEmpty()
+				&& Stream.concat(Stream.of(name), volume.labels().keySet().stream())
 					.noneMatch((word) -> word.contains("dockermod") || word.startsWith("com.docker."))
 				&& !DockerFormat.isId(name) && holders(volume).isEmpty();
 	}
 
-	private static ObjectNode specOf(String key, DeployPlan plan) {
-		JsonNode volume = plan.model().entry("volumes", key);
-		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", ComposeModel.text(volume.path("name")));
+	private static ObjectNode specOf(ComposeVolume volume, DeployPlan plan) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", volume.name());
 		ObjectNode labels = spec.putObject("Labels");
-		volume.path("labels").forEachEntry((label, value) -> labels.put(label, ComposeModel.text(value)));
+		volume.labels().forEach(labels::put);
 		labels.put(Labels.PROJECT, plan.project().name())
-			.put("com.docker.compose.volume", key)
+			.put("com.docker.compose.volume", volume.key())
 			.put(Labels.HOME, plan.project().node());
 		if (!plan.project().owner().isEmpty()) {
 			labels.put(Caller.OWNER, plan.project().owner());

@@ -146,7 +146,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, SiteRisks risks) implements
 		Map<String, SitePlans.Service> services = new TreeMap<>();
 		ProjectId project = plan.project();
 		plan.model().services().forEach((name, service) -> {
-			UnaryOperator<String> label = (key) -> ComposeModel.text(service.path("labels").path(key));
+			UnaryOperator<String> label = plan.model().service(name)::label;
 			if (!label.apply(Labels.DOMAIN).isBlank()) {
 				boolean spans = this.hosts.spans(plan.model(), service);
 				boolean hasAddress = !service.path("network_mode")

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -144,7 +145,7 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 	}
 
 	private static boolean isPlainRename(FeatureCheck.Planned plan, ContainerSummary old, String name) {
-		JsonNode service = plan.model().entry("services", name);
+		ComposeService service = plan.model().service(name);
 		return !plan.model().services().containsKey(old.label(Labels.SERVICE))
 				&& old.mounts().noneMatch(MountPoint::isWritable)
 				&& old.ports().stream().allMatch((port) -> port.publicPort() == 0) && service.has("healthcheck")

@@ -143,7 +143,7 @@ public final class DraftChecker {
 		Map<String, List<ContainerSummary>> existing = plan.containers();
 		HostConflicts conflicts = new HostConflicts(project, plan.model(), plan.findings());
 		conflicts.checkPorts(this.ports.ofNode(), existing);
-		if (!plan.model().volumes().isEmpty()) {
+		if (plan.model().volumes().findAny().isPresent()) {
 			conflicts.checkVolumes(this.containers.volumes(project, context));
 		}
 		if (request.origin() == Origin.BACKUP) {

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.Findings;
@@ -52,10 +52,10 @@ final class HostConflicts {
 			.filter((port) -> port.type().equals("tcp"))
 			.map(ContainerSummary.Port::publicPort)
 			.collect(Collectors.toSet());
-		this.model.services().forEach((name, service) -> {
-			boolean publishes = ComposeModel.replicas(service) > 0
-					&& !List.of("host", "none").contains(service.path("network_mode").asString(""));
-			for (JsonNode port : service.path("ports")) {
+		this.model.allServices().forEach((service) -> {
+			String name = service.name();
+			boolean publishes = service.replicas() > 0 && !List.of("host", "none").contains(service.networkMode());
+			for (JsonNode port : service.json().path("ports")) {
 				// skip a range, because the daemon chooses a free port of it
 				String text = port.path("published").asString("");
 				int number = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
@@ -103,8 +103,8 @@ final class HostConflicts {
 	 * @param existing the listed volumes of the project
 	 */
 	void checkVolumes(List<VolumeDetails> existing) {
-		for (JsonNode wanted : this.model.volumes()) {
-			String name = ComposeModel.text(wanted.path("name"));
+		for (ComposeVolume wanted : this.model.volumes().toList()) {
+			String name = wanted.name();
 			for (VolumeDetails volume : existing) {
 				String change = volume.exactName().equals(name) ? changeOf(wanted, volume) : "";
 				if (!change.isEmpty()) {
@@ -117,26 +117,27 @@ final class HostConflicts {
 		}
 	}
 
-	private static String changeOf(JsonNode wanted, VolumeDetails volume) {
-		if (!plugin(wanted.path("driver").asString("local")).equals(plugin(volume.driver()))) {
+	private static String changeOf(ComposeVolume wanted, VolumeDetails volume) {
+		if (!plugin(wanted.driver()).equals(plugin(volume.driver()))) {
 			return "another driver";
 		}
-		if (!texts(wanted.path("driver_opts"), ComposeModel::text)
-			.equals(texts(volume.options(), JsonNode::asString))) {
+		if (!ofUser(wanted.options()).equals(ofUser(texts(volume.options())))) {
 			return "other driver_opts";
 		}
-		return texts(wanted.path("labels"), ComposeModel::text).equals(texts(volume.labels(), JsonNode::asString)) ? ""
-				: "other labels";
+		return ofUser(wanted.labels()).equals(ofUser(texts(volume.labels()))) ? "" : "other labels";
 	}
 
 	private static String plugin(String driver) {
 		return driver.replaceFirst(":latest$", "");
 	}
 
+	private static Map<String, String> texts(JsonNode object) {
+		return object.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asString()));
+	}
+
 	/** Leaves out the labels that compose and the nodes add. */
-	private static Map<String, String> texts(JsonNode object, Function<JsonNode, String> reader) {
-		Map<String, String> texts = new TreeMap<>();
-		object.forEachEntry((key, value) -> texts.put(key, reader.apply(value)));
+	private static Map<String, String> ofUser(Map<String, String> all) {
+		Map<String, String> texts = new TreeMap<>(all);
 		texts.keySet().removeIf((key) -> key.startsWith("com.docker.") || key.startsWith("dockermod."));
 		return texts;
 	}

@@ -11,7 +11,6 @@ import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
@@ -38,21 +37,19 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 		DeployOptions options = request.options();
 		List<Bind> binds = new ArrayList<>();
 		this.plan.model()
-			.services()
-			.forEach((service, settings) -> settings.path("volumes")
-				.valueStream()
-				.filter((mount) -> mount.path("type").asString("").equals("bind")
-						&& !mount.path("read_only").asBoolean(false))
+			.allServices()
+			.forEach((service) -> service.mounts()
+				.filter((mount) -> mount.isBind() && !mount.isReadOnly())
 				.forEach((mount) -> {
-					String source = UnixPaths.clean(ComposeModel.text(mount.path("source")));
+					String source = UnixPaths.clean(mount.source());
 					boolean isInside = source.startsWith(own + "/");
-					findSource(service, UnixPaths.clean(ComposeModel.text(mount.path("target"))))
+					findSource(service.name(), mount.destination())
 						.or(() -> Optional.of(source).filter((same) -> isInside && hasLostFolder()))
 						.filter((former) -> isInside
 								? Stream.of(this.plan.goal().files(), options.snapshots())
 									.noneMatch((sent) -> sent.containsKey(source.substring(own.length() + 1)))
 								: !former.equals(source))
-						.ifPresent((former) -> binds.add(new Bind(service, former, isInside ? own : source,
+						.ifPresent((former) -> binds.add(new Bind(service.name(), former, isInside ? own : source,
 								isInside ? source.substring(own.length()) : "")));
 				}));
 		binds.stream().collect(Collectors.groupingBy(Bind::folder)).forEach((folder, inside) -> {
@@ -94,17 +91,17 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 	 */
 	private void reportHidden() {
 		this.plan.model()
-			.services()
-			.forEach((service, settings) -> this.plan.containers()
-				.getOrDefault(service, List.of())
+			.allServices()
+			.forEach((service) -> this.plan.containers()
+				.getOrDefault(service.name(), List.of())
 				.stream()
 				.flatMap(ContainerSummary::mounts)
-				.filter((had) -> had.isBind() && had.isWritable() && settings.path("volumes")
-					.valueStream()
-					.anyMatch((mount) -> mount.path("source").asString("").endsWith(FileVolume.KEY)
-							&& UnixPaths.clean(ComposeModel.text(mount.path("target"))).equals(had.destination())))
+				.filter((had) -> had.isBind() && had.isWritable()
+						&& service.mounts()
+							.anyMatch((mount) -> mount.source().endsWith(FileVolume.KEY)
+									&& mount.destination().equals(had.destination())))
 				.forEach((had) -> this.plan.findings()
-					.object("The service " + service + " would see your files in the place of " + had.source()
+					.object("The service " + service.name() + " would see your files in the place of " + had.source()
 							+ ", where it could keep data: to keep that, mount it by this absolute path.")));
 	}
 

@@ -10,11 +10,12 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the files that services mount from the folder of the project, and that it does
@@ -64,13 +65,14 @@ final class MissingFiles {
 	void report(UnaryOperator<Set<String>> onHost, Findings findings) {
 		List<Use> uses = new ArrayList<>();
 		this.model.services().forEach((name, service) -> {
-			service.path("volumes")
-				.valueStream()
-				.filter((mount) -> mount.path("type").asString("").equals("bind"))
-				.forEach((mount) -> add(name, mount.path("source"), Expected.FILE_OR_FOLDER, uses));
+			this.model.service(name)
+				.mounts()
+				.filter(ComposeMount::isBind)
+				.forEach((mount) -> add(name, mount.source(), Expected.FILE_OR_FOLDER, uses));
 			for (String section : List.of("configs", "secrets")) {
 				service.path(section)
-					.forEach((use) -> add(name, this.model.entry(section, use.path("source").asString("")).path("file"),
+					.forEach((use) -> add(name,
+							ComposeText.of(this.model.entry(section, use.path("source").asString("")).path("file")),
 							Expected.FILE, uses));
 			}
 		});
@@ -81,8 +83,7 @@ final class MissingFiles {
 			.forEach((use) -> findings.objectOrWarn(!use.isMounted(), describe(use)));
 	}
 
-	private void add(String service, JsonNode source, Expected expected, List<Use> uses) {
-		String path = ComposeModel.text(source);
+	private void add(String service, String path, Expected expected, List<Use> uses) {
 		String folder = this.model.folder() + "/";
 		if (!path.startsWith(folder)) {
 			return;

@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -18,10 +20,10 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 	void report() {
 		this.plan.services(Action.START).forEach(this::reportPaused);
 		for (String service : this.plan.services(Action.CREATE, Action.RECREATE)) {
-			JsonNode settings = this.plan.model().entry("services", service);
-			reportExternal("networks", settings.path("networks").propertyNames());
-			reportExternal("volumes", settings.path("volumes").findValuesAsString("source"));
-			reportImage(this.plan.model().imageOf(service), settings);
+			ComposeService settings = this.plan.model().service(service);
+			reportExternal("networks", settings.networks());
+			reportExternal("volumes", settings.mounts().map(ComposeMount::source).toList());
+			reportImage(this.plan.model().imageOf(service), settings.json());
 		}
 	}
 

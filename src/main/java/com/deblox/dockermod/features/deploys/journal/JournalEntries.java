@@ -90,8 +90,8 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE)))
 			.forEach((name, rows) -> {
 				if (Obstacle
-					.find(run.model().entry("services", name),
-							this.containers.inspect(rows.getFirst(), run.context()).image(), rows, plan.shares(name))
+					.find(run.model().service(name), this.containers.inspect(rows.getFirst(), run.context()).image(),
+							rows, plan.shares(name))
 					.isEmpty()) {
 					hashes.put(name, rows.getFirst().label(Labels.CONFIG_HASH));
 				}

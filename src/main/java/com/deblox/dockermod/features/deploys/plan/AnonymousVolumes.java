@@ -20,13 +20,13 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.MountRequest;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.history.Deploy;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps the data that replicas have in volumes without a name in the compose file. */
@@ -90,12 +90,8 @@ public final class AnonymousVolumes {
 	 * Returns the volumes that a step leaves without a container: those of surplus
 	 * replicas, and those in whose place the file now mounts something.
 	 */
-	static List<String> leftBy(DeployStep step, JsonNode service, Stream<ContainerSummary> replicas) {
-		List<String> taken = service.path("volumes")
-			.valueStream()
-			.filter((mount) -> mount.has("source"))
-			.map((mount) -> UnixPaths.clean(ComposeModel.text(mount.path("target"))))
-			.toList();
+	static List<String> leftBy(DeployStep step, ComposeService service, Stream<ContainerSummary> replicas) {
+		List<String> taken = service.mounts().filter(ComposeMount::hasSource).map(ComposeMount::destination).toList();
 		List<ContainerSummary> sorted = replicas
 			.sorted(Comparator.comparingInt((row) -> row.labels().path(Labels.NUMBER).asInt(0)))
 			.toList();

@@ -10,11 +10,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -93,7 +94,8 @@ public final class ComposePlan {
 	 */
 	public List<DeployStep> steps(Map<String, String> hashes, UnaryOperator<String> imageIds, Set<String> outdated) {
 		Set<String> changed = new HashSet<>(outdated);
-		this.model.services().forEach((name, service) -> {
+		this.model.allServices().forEach((service) -> {
+			String name = service.name();
 			String image = containersOf(name).isEmpty() ? "" : imageIds.apply(this.model.imageOf(name));
 			if (containersOf(name).stream()
 				.anyMatch((container) -> !container.label(Labels.CONFIG_HASH).equals(hashes.get(name))
@@ -103,10 +105,9 @@ public final class ComposePlan {
 			}
 		});
 		List<DeployStep> steps = new ArrayList<>();
-		this.model.services()
-			.forEach((name, service) -> steps
-				.add(new DeployStep(name, action(name, ComposeModel.replicas(service), changed),
-						ComposeModel.text(service.path("image")), ComposeModel.replicas(service))));
+		this.model.allServices()
+			.forEach((service) -> steps.add(new DeployStep(service.name(),
+					action(service.name(), service.replicas(), changed), service.image(), service.replicas())));
 		this.containers.forEach((name, listed) -> {
 			if (!this.model.services().containsKey(name) && !this.model.keeps(name)) {
 				steps.add(new DeployStep(name, Action.REMOVE, listed.getFirst().imageName(), 0));
@@ -119,12 +120,9 @@ public final class ComposePlan {
 	 * Whether a container lacks a network or a volume of its service. The hash misses a
 	 * renamed one, because it covers only their keys in the file.
 	 */
-	private boolean lacksResource(ContainerSummary container, JsonNode service) {
-		Stream<String> networks = service.path("networks").propertyNames().stream();
-		Stream<String> volumes = service.path("volumes")
-			.valueStream()
-			.filter((mount) -> mount.path("type").asString("").equals("volume"))
-			.map((mount) -> mount.path("source").asString(""));
+	private boolean lacksResource(ContainerSummary container, ComposeService service) {
+		Stream<String> networks = service.networks().stream();
+		Stream<String> volumes = service.mounts().filter(ComposeMount::isVolume).map(ComposeMount::source);
 		return lacks(container.networks().toList(), "networks", networks)
 				|| lacks(container.volumes().toList(), "volumes", volumes);
 	}

@@ -163,14 +163,15 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 		});
 		config.putObject("LogConfig").put("Type", service.at("/logging/driver").asString(""));
 		ArrayNode mounts = config.putArray("Mounts");
-		service.path("volumes")
-			.valueStream()
-			.filter((mount) -> !List.of("volume", "tmpfs").contains(mount.path("type").asString("")))
+		goal.model()
+			.service(name)
+			.mounts()
+			.filter((mount) -> !mount.isVolume() && !mount.isTmpfs())
 			.forEach((mount) -> mounts.addObject()
-				.put("Type", mount.path("type").asString(""))
-				.put("Source", ComposeModel.text(mount.path("source")))
-				.put("Target", ComposeModel.text(mount.path("target")))
-				.put("ReadOnly", mount.path("read_only").asBoolean(false)));
+				.put("Type", mount.type())
+				.put("Source", mount.source())
+				.put("Target", mount.target())
+				.put("ReadOnly", mount.isReadOnly()));
 		// an image that is still to come can declare any of these folders as a volume
 		Collection<String> data = (image.isMissing() || goal.request().images().built().contains(name))
 				? mounts.findValuesAsString("Target") : image.volumePaths();

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -38,14 +39,15 @@ public record Obstacle(String reason, String remedy) {
 	 * @param replicas its listed containers
 	 * @param shares whether it shares a namespace or all volumes with another service
 	 */
-	public static Optional<Obstacle> find(JsonNode service, ImageDetails image, List<ContainerSummary> replicas,
+	public static Optional<Obstacle> find(ComposeService service, ImageDetails image, List<ContainerSummary> replicas,
 			boolean shares) {
 		return shares ? ofSharing() : find(service, image, replicas);
 	}
 
-	private static Optional<Obstacle> find(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
+	private static Optional<Obstacle> find(ComposeService service, ImageDetails image,
+			List<ContainerSummary> replicas) {
 		Optional<Obstacle> found = findFinal(service);
-		DeployStep.Order order = UpdateConfig.of(service).order();
+		DeployStep.Order order = UpdateConfig.of(service.json()).order();
 		if (found.isPresent() || order == DeployStep.Order.START_FIRST) {
 			return found;
 		}
@@ -54,7 +56,7 @@ public record Obstacle(String reason, String remedy) {
 	}
 
 	/** Finds the first obstacle of a service that has no containers yet. */
-	public static Optional<Obstacle> findOfNew(JsonNode service, ImageDetails image) {
+	public static Optional<Obstacle> findOfNew(ComposeService service, ImageDetails image) {
 		return find(service, image, List.of());
 	}
 
@@ -66,33 +68,31 @@ public record Obstacle(String reason, String remedy) {
 	 * Finds an obstacle that {@code update_config} cannot override, because Docker could
 	 * not run both replicas.
 	 */
-	private static Optional<Obstacle> findFinal(JsonNode service) {
+	private static Optional<Obstacle> findFinal(ComposeService service) {
 		if (Stream.of("network_mode", "pid", "ipc")
-			.anyMatch((key) -> service.path(key).asString("").startsWith("container:"))) {
+			.anyMatch((key) -> service.json().path(key).asString("").startsWith("container:"))) {
 			return ofSharing();
 		}
-		if (service.path("networks")
+		if (service.json()
+			.path("networks")
 			.valueStream()
 			.anyMatch((one) -> one.has("ipv4_address") || one.has("ipv6_address"))) {
 			return of("it has a fixed address", "let clients use its name");
 		}
-		return service.path("ports")
-			.valueStream()
-			.map((port) -> port.path("published").asString(""))
+		return service.publishedPorts()
 			.filter((port) -> port.matches("[1-9][\\d-]*"))
 			.findFirst()
 			.map((port) -> new Obstacle("it publishes the port " + port, "publish it on a proxy instead"));
 	}
 
-	private static Optional<Obstacle> findData(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
+	private static Optional<Obstacle> findData(ComposeService service, ImageDetails image,
+			List<ContainerSummary> replicas) {
 		Map<String, Boolean> isWritten = new TreeMap<>();
 		image.volumePaths().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
-		service.path("tmpfs")
-			.forEach((path) -> isWritten.put(UnixPaths.clean(ComposeModel.text(path).split(":", 2)[0]), false));
-		service.path("volumes")
-			.forEach((mount) -> isWritten.put(UnixPaths.clean(ComposeModel.text(mount.path("target"))),
-					List.of("volume", "bind").contains(mount.path("type").asString(""))
-							&& !mount.path("read_only").asBoolean(false)));
+		service.tmpfsPaths().forEach((path) -> isWritten.put(path, false));
+		service.mounts()
+			.forEach((mount) -> isWritten.put(mount.destination(),
+					(mount.isVolume() || mount.isBind()) && !mount.isReadOnly()));
 		isWritten.values().removeIf((written) -> !written);
 		if (isWritten.isEmpty()) {
 			return Optional.empty();
@@ -107,12 +107,11 @@ public record Obstacle(String reason, String remedy) {
 	 * database gets none.
 	 * @param other a further obstacle, which start-first would override, too
 	 */
-	private static String remedyForData(JsonNode service, boolean isOfImage, @Nullable Obstacle other) {
-		JsonNode labels = service.path("labels");
-		if (labels.has(Labels.BACKUP) || labels.has(Labels.DUMP)) {
+	private static String remedyForData(ComposeService service, boolean isOfImage, @Nullable Obstacle other) {
+		if (service.labels().containsKey(Labels.BACKUP) || service.labels().containsKey(Labels.DUMP)) {
 			return "";
 		}
-		if (!labels.path(Labels.DOMAIN).asString("").isBlank() && (other == null || other.equals(UNCHECKED))) {
+		if (!service.label(Labels.DOMAIN).isBlank() && (other == null || other.equals(UNCHECKED))) {
 			return ((other != null) ? "add a health check and " : "")
 					+ "set deploy.update_config.order to start-first if it keeps only files such as uploads there, "
 					+ "and no database such as SQLite, which two replicas at once can ruin";
@@ -120,13 +119,15 @@ public record Obstacle(String reason, String remedy) {
 		return isOfImage ? "" : "add :ro if it only reads there" + OVERRIDE + " (they ruin the files of a database)";
 	}
 
-	private static Optional<Obstacle> findOther(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
+	private static Optional<Obstacle> findOther(ComposeService service, ImageDetails image,
+			List<ContainerSummary> replicas) {
 		for (String key : List.of("container_name", "mac_address", "devices")) {
-			if (service.has(key) || service.path("networks").valueStream().anyMatch((network) -> network.has(key))) {
+			if (service.has(key)
+					|| service.json().path("networks").valueStream().anyMatch((network) -> network.has(key))) {
 				return of("it has " + key, "remove that" + OVERRIDE);
 			}
 		}
-		if (service.path("network_mode").asString("").equals("host")) {
+		if (service.networkMode().equals("host")) {
 			return of("it uses the network of its host", "give it a network of its own" + OVERRIDE);
 		}
 		if (policyOf(service) == ReschedulePolicy.EXCLUSIVE) {
@@ -135,14 +136,14 @@ public record Obstacle(String reason, String remedy) {
 		return hasHealthCheck(service, image, replicas) ? Optional.empty() : Optional.of(UNCHECKED);
 	}
 
-	private static @Nullable ReschedulePolicy policyOf(JsonNode service) {
-		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Labels", service.path("labels"));
-		service.path("environment").forEachEntry((name, value) -> spec.withArrayProperty("Env").add(name));
+	private static @Nullable ReschedulePolicy policyOf(ComposeService service) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Labels", service.json().path("labels"));
+		service.json().path("environment").forEachEntry((name, value) -> spec.withArrayProperty("Env").add(name));
 		return ReschedulePolicy.askedIn(spec);
 	}
 
-	private static boolean hasHealthCheck(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
-		JsonNode check = service.path("healthcheck");
+	private static boolean hasHealthCheck(ComposeService service, ImageDetails image, List<ContainerSummary> replicas) {
+		JsonNode check = service.json().path("healthcheck");
 		if (check.path("disable").asBoolean(false)) {
 			return false;
 		}
@@ -180,15 +181,10 @@ public record Obstacle(String reason, String remedy) {
 	}
 
 	private static List<String> needs(ComposeModel model, String name) {
-		JsonNode service = model.entry("services", name);
+		ComposeService service = model.service(name);
 		return Stream
-			.concat(service.path("ports")
-				.valueStream()
-				.map((port) -> "port " + port.path("published").asString("none")),
-					service.path("volumes")
-						.valueStream()
-						.map((mount) -> "volume " + ComposeModel
-							.text(model.entry("volumes", mount.path("source").asString("")).path("name"))))
+			.concat(service.publishedPorts().map("port "::concat),
+					service.mounts().map((mount) -> "volume " + model.volume(mount.source()).name()))
 			.toList();
 	}
 

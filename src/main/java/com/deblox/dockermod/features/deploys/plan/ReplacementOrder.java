@@ -64,7 +64,8 @@ public record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps
 		boolean isDown = config.groupSize(Order.STOP_FIRST) >= step.containers();
 		Optional<String> obstacle = Obstacle.findHandover(this.model, step.service(), replicas)
 			.map(Obstacle::describeDowntime)
-			.or(() -> Obstacle.find(service, image, replicas, shares).map((one) -> one.describe(isDown)));
+			.or(() -> Obstacle.find(this.model.service(step.service()), image, replicas, shares)
+				.map((one) -> one.describe(isDown)));
 		// Docker gives a new container the address that has just become free, as after
 		// compose's own recreate
 		if (obstacle.isEmpty() && !clients.isEmpty() && !this.spans && config.order() == null) {

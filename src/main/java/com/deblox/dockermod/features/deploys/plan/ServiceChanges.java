@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -22,7 +24,6 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -65,13 +66,14 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 			switch ((value.size() <= MOST_PARTS) ? key : "") {
 				case "environment" ->
 					value.forEachEntry((variable, text) -> texts.put("variable " + variable, text.toString()));
-				case "volumes" -> value.forEach(
-						(mount) -> texts.put("mount " + ComposeModel.text(mount.path("target")), mount.toString()));
+				case "volumes" ->
+					value.forEach((mount) -> texts.put("mount " + new ComposeMount(mount).target(), mount.toString()));
 				default -> texts.put(key, value.toString());
 			}
 		});
-		mountedImages(service).forEach((target, image) -> texts.put(MOUNTED + target, this.imageIds
-			.apply(this.goal.model().services().containsKey(image) ? this.goal.model().imageOf(image) : image)));
+		mountedImages(this.goal.model().service(name))
+			.forEach((target, image) -> texts.put(MOUNTED + target, this.imageIds
+				.apply(this.goal.model().services().containsKey(image) ? this.goal.model().imageOf(image) : image)));
 		this.goal.model().secrets().versions(name).forEach((secret, id) -> texts.put("secret " + secret, id));
 		texts.replaceAll((key, text) -> Sha256.hex(text).substring(0, DockerFormat.SHORT_ID));
 		return texts;
@@ -81,22 +83,21 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 	 * Returns the images that a service mounts, by their paths. A service's name stands
 	 * for its image.
 	 */
-	public static Map<String, String> mountedImages(JsonNode service) {
-		return service.path("volumes")
-			.valueStream()
-			.filter((mount) -> mount.path("type").asString("").equals(IMAGE))
-			.collect(Collectors.toMap((mount) -> ComposeModel.text(mount.path("target")),
-					(mount) -> ComposeModel.text(mount.path("source")), (one, other) -> other));
+	private static Map<String, String> mountedImages(ComposeService service) {
+		return service.mounts()
+			.filter(ComposeMount::isImage)
+			.collect(Collectors.toMap(ComposeMount::target, ComposeMount::source, (one, other) -> other));
 	}
 
 	/**
 	 * Returns the images of the mounts and of {@code pre_start}, unless a service has
 	 * them.
 	 */
-	public static Stream<String> otherImages(ComposeModel model, JsonNode service) {
+	public static Stream<String> otherImages(ComposeModel model, ComposeService service) {
 		return Stream.concat(
 				mountedImages(service).values().stream().filter((name) -> !model.services().containsKey(name)),
-				service.path(ProjectHooks.PRE_START)
+				service.json()
+					.path(ProjectHooks.PRE_START)
 					.valueStream()
 					.map((hook) -> ComposeModel.text(hook.path("image"))));
 	}
@@ -121,7 +122,7 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 	Map<String, String> hashes() {
 		Map<String, String> hashes = new HashMap<>(this.goal.hashes());
 		hashes.replaceAll((name, hash) -> replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED)) ? ""
-				: recorded(name).filter((had) -> !mountedImages(this.goal.model().entry("services", name)).isEmpty())
+				: recorded(name).filter((had) -> !mountedImages(this.goal.model().service(name)).isEmpty())
 					.map((had) -> had.settings().equals(settings(name)) ? had.hash() : "")
 					.orElse(hash));
 		return hashes;
@@ -155,7 +156,7 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 		if (this.goal.model().entry("services", name).at("/deploy/mode").asString("").equals("global")) {
 			step = step.withNote("Compose ignores 'mode: global': set deploy.replicas instead.");
 		}
-		List<String> volumes = AnonymousVolumes.leftBy(step, this.goal.model().entry("services", name), replicas(name));
+		List<String> volumes = AnonymousVolumes.leftBy(step, this.goal.model().service(name), replicas(name));
 		return volumes.isEmpty() ? step
 				: step.withNote("It leaves data behind in the anonymous volume " + String.join(" and ", volumes)
 						+ ", until somebody prunes volumes." + (this.goal.project().owner().isEmpty() ? ""

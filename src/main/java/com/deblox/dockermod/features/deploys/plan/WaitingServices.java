@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
@@ -19,7 +21,6 @@ import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Decides which services a deploy leaves alone, because they need a host that is
@@ -117,15 +118,13 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 	 * the home's folder.
 	 */
 	private boolean needsHome(DeployStep step, ComposeModel model, Set<String> outdated) {
-		JsonNode service = model.entry("services", step.service());
-		List<String> sources = service.path("volumes")
-			.valueStream()
-			.map((mount) -> ComposeModel.text(mount.path("source")))
-			.toList();
+		ComposeService service = model.service(step.service());
 		if (step.is(Action.CREATE)) {
 			return service.has("devices") || service.has("network_mode")
-					|| service.path("ports").findValue("published") != null
-					|| sources.stream().anyMatch((source) -> !source.isEmpty() && !source.endsWith(FileVolume.KEY));
+					|| service.publishedPorts().findAny().isPresent()
+					|| service.mounts()
+						.map(ComposeMount::source)
+						.anyMatch((source) -> !source.isEmpty() && !source.endsWith(FileVolume.KEY));
 		}
 		return step.is(Action.RECREATE) && ((outdated.contains(step.service()) && model.mountsFolder(step.service()))
 				|| (this.onFullHome != null && this.onFullHome.contains(step.service())));

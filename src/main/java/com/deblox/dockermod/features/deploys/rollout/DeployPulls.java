@@ -72,7 +72,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			.filter((one) -> one.containers() > 0 && !one.is(DeployStep.Action.WAIT))
 			.toList()) {
 			JsonNode service = model.entry("services", step.service());
-			Stream<String> others = ServiceChanges.otherImages(model, service);
+			Stream<String> others = ServiceChanges.otherImages(model, model.service(step.service()));
 			Stream
 				.concat(Stream.of(model.imageOf(step.service()))
 					.filter((name) -> needsPull(run, step, found.apply(name))),

@@ -78,9 +78,8 @@ final class NewReplicas {
 					.id()
 					.equals(image.id()),
 				(this.run.model().dependencies(service).isEmpty()
-						&& !this.run.model().entry("services", service).has(ProjectHooks.PRE_START)) ? null
-								: hashOf(service),
-				this.run.model().entry("services", service).has("container_name"), this.run.formerVolumes());
+						&& !this.run.model().service(service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
+				this.run.model().service(service).has("container_name"), this.run.formerVolumes());
 	}
 
 	/**

@@ -9,13 +9,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.Obstacle;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps the sites of a rollout up: an old replica stops only after the ingress hosts have
@@ -87,7 +87,7 @@ final class RolloutSites {
 
 	/** A new successor may if it would also start first with the old name. */
 	private boolean mayOverlap(String name) {
-		JsonNode service = this.model.entry("services", name);
+		ComposeService service = this.model.service(name);
 		return exists(name) || (!service.has("container_name")
 				&& Obstacle.findOfNew(service, this.fresh.plannedImage(name)).isEmpty());
 	}

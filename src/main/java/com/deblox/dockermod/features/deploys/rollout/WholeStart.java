@@ -124,7 +124,7 @@ public final class WholeStart {
 	 */
 	private boolean isInTheWay(ContainerSummary row, List<ContainerSummary> all) {
 		String service = row.label(Labels.SERVICE);
-		return (this.run.model().entry("services", service).isMissingNode() && !this.run.model()
+		return (!this.run.model().service(service).exists() && !this.run.model()
 			.keeps(service)) || (this.journal.hasCreated(row) && all.stream()
 				.anyMatch((old) -> row.name().equals(old.id().substring(0, DockerFormat.SHORT_ID) + "_" + old.name())));
 	}

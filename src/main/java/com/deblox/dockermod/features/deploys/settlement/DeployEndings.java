@@ -125,7 +125,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 			this.history.mergeRepeated(done);
 		}
 		this.images.trim(done.project(), pulled,
-				model.all("services").flatMap((service) -> ServiceChanges.otherImages(model, service)).toList());
+				model.allServices().flatMap((service) -> ServiceChanges.otherImages(model, service)).toList());
 	}
 
 	private static void warnOfMovedTags(DeployRun run) {

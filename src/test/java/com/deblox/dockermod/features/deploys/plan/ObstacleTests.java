@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.formats.ComposeService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +44,9 @@ class ObstacleTests {
 			.setAll(json(service.replace("FIRST", "'deploy':{'update_config':{'order':'start-first'}}")));
 		ImageDetails image = new ImageDetails(
 				json("{'Config':{'Volumes':{'/cache':{}},'Healthcheck':{'Test':['CMD','true']}}}"));
-		String found = Obstacle.find(json, image, List.of(), false).map(Obstacle::reason).orElse("");
+		String found = Obstacle.find(new ComposeService("web", json), image, List.of(), false)
+			.map(Obstacle::reason)
+			.orElse("");
 		assertThat(found).endsWith(reason).matches((text) -> text.isEmpty() == reason.isEmpty());
 	}
 

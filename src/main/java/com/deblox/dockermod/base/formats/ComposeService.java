@@ -1,0 +1,90 @@
+package com.deblox.dockermod.base.formats;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.linux.UnixPaths;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A read-only view of a service in the output of {@code docker compose config}.
+ *
+ * @param json its settings, or a missing node if the project has no such service
+ */
+public record ComposeService(String name, JsonNode json) {
+
+	/** Returns the services of a model, sorted by their names. */
+	public static Stream<ComposeService> allOf(JsonNode model) {
+		return model.path("services")
+			.propertyStream()
+			.map((one) -> new ComposeService(one.getKey(), one.getValue()))
+			.sorted(Comparator.comparing(ComposeService::name));
+	}
+
+	public boolean exists() {
+		return this.json.isObject();
+	}
+
+	public boolean has(String key) {
+		return this.json.has(key);
+	}
+
+	/** Returns its image, or an empty string if it only has a build. */
+	public String image() {
+		return ComposeText.of(this.json.path("image"));
+	}
+
+	public long replicas() {
+		return Math.clamp(this.json.path("scale").asLong(this.json.at("/deploy/replicas").asLong(1)), 0,
+				Integer.MAX_VALUE);
+	}
+
+	/** Returns the entries of its {@code volumes}, without configs and secrets. */
+	public Stream<ComposeMount> mounts() {
+		return this.json.path("volumes").valueStream().map(ComposeMount::new);
+	}
+
+	/** Returns the paths of its {@code tmpfs}, without their options. */
+	public Stream<String> tmpfsPaths() {
+		return this.json.path("tmpfs")
+			.valueStream()
+			.map((one) -> UnixPaths.clean(ComposeText.of(one).split(":", 2)[0]));
+	}
+
+	public Map<String, String> labels() {
+		return ComposeText.mapOf(this.json.path("labels"));
+	}
+
+	/** Returns the value of a label, or an empty string. */
+	public String label(String key) {
+		return ComposeText.of(this.json.path("labels").path(key));
+	}
+
+	/** A variable without a value gets an empty one. */
+	public Map<String, String> environment() {
+		return ComposeText.mapOf(this.json.path("environment"));
+	}
+
+	/** Returns the keys of its networks in the file. */
+	public Collection<String> networks() {
+		return this.json.path("networks").propertyNames();
+	}
+
+	public String networkMode() {
+		return this.json.path("network_mode").asString("");
+	}
+
+	/** Returns the ports of the host that it asks for, each a number or a range. */
+	public Stream<String> publishedPorts() {
+		return this.json.path("ports").findValuesAsString("published").stream();
+	}
+
+	/** Leaves out the settings, which can hold secrets. */
+	@Override
+	public String toString() {
+		return this.name;
+	}
+
+}
