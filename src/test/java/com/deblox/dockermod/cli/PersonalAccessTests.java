@@ -238,7 +238,8 @@ class PersonalAccessTests {
 		Instant now = Instant.now();
 		String foreign = SecurityFixtures.signedTokens().sign(new SignedToken("eve:1", new Caller("eve"), now, now));
 		// a node that got the token would answer that it does not know it
-		assertThat(run(tls, foreign, "nodes").err()).contains("comes from another cluster than the token");
+		assertThat(run(tls, foreign, "nodes").err()).contains("comes from another cluster than the token",
+				"ask an administrator for a new token");
 		assertThat(run(plain, foreign, "context foreign").err()).contains("is no node for this token");
 		assertThat(run(plain, foreign, "authority").status()).isEqualTo(1);
 	}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
@@ -111,7 +112,7 @@ public final class ShareCommand implements Callable<Integer> {
 		JsonNode share = this.parent.node().exchange("POST", SHARES, body);
 		this.parent.out().printNow(CliJson.text(share, "token"));
 		this.parent.err()
-			.printNow("This token of the project " + CliJson.text(share, "project") + " is valid until "
+			.printNow(ReleasedPhrases.TOKEN + "the project " + CliJson.text(share, "project") + " is valid until "
 					+ CliJson.text(share, "expires")
 					+ ". Everybody who has it can read the project's logs. To revoke it: " + "dockermod share --revoke "
 					+ CliJson.text(share, "id"));

@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class ClusterTrust extends X509ExtendedTrustManager {
 
-	static final String FOREIGN = "its certificate comes from another cluster than the token, or from a new secret";
+	private static final String FOREIGN = "its certificate comes from another cluster than the token, or from a new secret";
 
 	private final Set<String> fingerprints;
 
@@ -158,7 +158,7 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
 			.skip(1)
 			.filter((each) -> this.fingerprints.contains(CertificateAuthority.fingerprint(each.getPublicKey())))
 			.findFirst()
-			.orElseThrow(() -> new CertificateException(FOREIGN));
+			.orElseThrow(ForeignCertificateException::new);
 		manager(List.of(authority)).checkServerTrusted(chain, type);
 	}
 
@@ -180,6 +180,20 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
 	@Override
 	public X509Certificate[] getAcceptedIssuers() {
 		return new X509Certificate[0];
+	}
+
+	/** Whether a connection has failed because its server belongs to another cluster. */
+	static boolean isForeign(@Nullable Throwable failure) {
+		return failure instanceof ForeignCertificateException || (failure != null && isForeign(failure.getCause()));
+	}
+
+	/** No authority of the token has signed the certificate of a server. */
+	private static final class ForeignCertificateException extends CertificateException {
+
+		ForeignCertificateException() {
+			super(FOREIGN);
+		}
+
 	}
 
 }

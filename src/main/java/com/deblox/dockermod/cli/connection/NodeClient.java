@@ -29,7 +29,9 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.StreamOptions;
@@ -290,11 +292,10 @@ public final class NodeClient implements AutoCloseable {
 		if (closed != null) {
 			return closed(closed, ex);
 		}
-		String fix = reason.contains(ClusterTrust.FOREIGN)
-				? "name another node, or ask an administrator for a new token"
-				: (ex.getCause() instanceof SSLException)
-						? "if its certificate comes from your own certificate authority, name that with --cacert ('dockermod authority' prints that of the cluster)"
-						: "start it, or name another with --node or " + NodeOptions.NODE;
+		String fix = ClusterTrust.isForeign(ex) ? "name another node, or ask an administrator for a new token" : (ex
+			.getCause() instanceof SSLException)
+					? "if its certificate comes from your own certificate authority, name that with --cacert ('dockermod authority' prints that of the cluster)"
+					: "start it, or name another with --node or " + NodeOptions.NODE;
 		return new CommandException(ExitStatus.NO_NODE,
 				"No node answers at " + this.address + " (" + reason + "): " + fix, ex);
 	}
@@ -326,10 +327,12 @@ public final class NodeClient implements AutoCloseable {
 			// the node says why it refuses a sign-in, or a token of the provider
 			return new CommandException(ExitStatus.FAILED, CliJson.printable(message));
 		}
-		if (message.startsWith("This token of ")) {
+		if (ErrorCause.of(response)
+			.map(ErrorCause.ENDED_TOKEN::equals)
+			.orElseGet(() -> message.startsWith(ReleasedPhrases.TOKEN))) {
 			// the message goes on with what other clients can do
 			return new CommandException(ExitStatus.FAILED,
-					message.substring(0, message.indexOf(": ")) + ": ask an administrator for a new one");
+					message.split(": ", 2)[0] + ": ask an administrator for a new one");
 		}
 		if (response.status() == 401) {
 			return new CommandException(ExitStatus.FAILED,

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.docker.Dialer;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -30,8 +31,6 @@ public final class NodeOptions {
 	public static final String TOKEN = "DOCKERMOD_TOKEN";
 
 	public static final String TOKEN_FILE = "DOCKERMOD_TOKEN_FILE";
-
-	private static final String NOTE = "This token of ";
 
 	/** The beginning of each token that a cluster signs. */
 	private static final String SIGNED = "eyJhbGciOiJIUzI1NiJ9.";
@@ -285,7 +284,7 @@ public final class NodeOptions {
 			}
 			// with 2>&1, the file also has the sentences that 'token create' prints
 			return whole(lines.stream()
-				.filter((line) -> !line.startsWith(NOTE) && !line.startsWith(ClusterNotice.START)
+				.filter((line) -> !line.startsWith(ReleasedPhrases.TOKEN) && !line.startsWith(ClusterNotice.START)
 						&& !line.startsWith("Warning: "))
 				.findFirst()
 				.orElse(""));

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cli.output.LinePrinter;
 
@@ -24,7 +25,7 @@ final class RunProgress {
 	private static final Pattern EVENT = Pattern.compile("Container (\\S+) +(\\S.*)");
 
 	private static final Set<String> PASSING = Set.of("Creating", "Created", "Starting", "Waiting", "Stopping",
-			"Removing", "Recreate", "Stopping the old one");
+			"Removing", "Recreate", ReleasedPhrases.STOPPING_OLD);
 
 	/** The cursor cannot return to a line that has left the screen. */
 	private static final int MOST_LINES = 20;
@@ -92,8 +93,10 @@ final class RunProgress {
 	 * more.
 	 */
 	private static String next(String before, String event) {
-		if (before.startsWith("Healthy") && event.matches("Stopp(ing|ed) the old one")) {
-			return event.startsWith("Stopped") ? "Healthy" : "Healthy, and stopping the old one";
+		if (before.startsWith(ReleasedPhrases.HEALTHY)
+				&& List.of(ReleasedPhrases.STOPPING_OLD, ReleasedPhrases.STOPPED_OLD).contains(event)) {
+			return event.equals(ReleasedPhrases.STOPPED_OLD) ? ReleasedPhrases.HEALTHY
+					: ReleasedPhrases.HEALTHY + ", and stopping the old one";
 		}
 		return event;
 	}

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.hazelcast.cluster.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,7 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 			.filter((member) -> Members.nameOf(member).value().equals(this.own.name())
 					&& !this.members.isRefused(member) && !recorded.contains(member.getUuid()))
 			.findFirst()
-			.map((member) -> new Conflict(ofName(addressOf(member)) + ", which was here first", NEW_NAME, ""))
+			.map((member) -> new Conflict(ofName(addressOf(member)) + ReleasedPhrases.WAS_FIRST, NEW_NAME, ""))
 			.orElse(null);
 	}
 
@@ -88,9 +89,9 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 			fix = other.host().equals(this.own.address()) ? "run only one node for each Docker engine"
 					: "this host is a clone, so " + NEW_ENGINE + (hasName(other) ? ", and " + NEW_NAME : "");
 		}
-		return (member != null) ? new Conflict(what + ", which was here first", fix, other.host())
+		return (member != null) ? new Conflict(what + ReleasedPhrases.WAS_FIRST, fix, other.host())
 				: new Conflict(
-						what + ", which is lost", fix + ". If this host takes the place of " + other.name()
+						what + ReleasedPhrases.IS_LOST, fix + ". If this host takes the place of " + other.name()
 								+ ", run 'dockermod unregister " + other.name() + "' on another host instead",
 						this.rival);
 	}

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -41,9 +42,6 @@ public final class NetworkGuardFilter implements EngineFilter {
 
 	/** Containers of these drivers are hosts in the nodes' own network. */
 	private static final Set<String> HOST_NETWORK_DRIVERS = Set.of("macvlan", "ipvlan");
-
-	/** A part of each refusal. */
-	static final String HOLDS_NODE = " holds the address of ";
 
 	private final NodeName self;
 
@@ -117,7 +115,8 @@ public final class NetworkGuardFilter implements EngineFilter {
 			for (Node node : this.nodes.get()) {
 				String host = node.host();
 				if (contains(subnet, host)) {
-					return "The network's subnet " + subnet + HOLDS_NODE + node.name() + " (" + host + "): " + this.self
+					return "The network's subnet " + subnet + " holds the address of " + node.name() + " (" + host
+							+ "): " + this.self
 							+ " could not reach that node any more. Choose another one with --subnet";
 				}
 			}
@@ -137,7 +136,7 @@ public final class NetworkGuardFilter implements EngineFilter {
 
 	/** The status is that of a daemon for a subnet in use. */
 	private EngineResponse refused(String why) {
-		return EngineResponse.error(this.self, 403, why);
+		return ErrorCause.SUBNET_OF_NODE.addTo(EngineResponse.error(this.self, 403, why));
 	}
 
 }

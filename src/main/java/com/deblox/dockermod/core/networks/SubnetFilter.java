@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class SubnetFilter implements EngineFilter {
 
-	/**
-	 * Parts of the errors when the daemon has no pool left, in all versions, and when it
-	 * has chosen a harmful subnet.
-	 */
-	private static final List<String> NO_SUBNET = List.of("address pool", NetworkGuardFilter.HOLDS_NODE);
+	/** A part of the error when the daemon has no pool left, in all versions. */
+	private static final String NO_POOL = "address pool";
 
 	/** The daemon's word for a subnet that another network has. */
 	private static final String OVERLAPS = "overlap";
@@ -62,7 +60,8 @@ public final class SubnetFilter implements EngineFilter {
 			return response;
 		}
 		Refusal refusal = Refusal.of(response);
-		ObjectNode spec = NO_SUBNET.stream().anyMatch(refusal.message()::contains) ? readSpec(request.body()) : null;
+		ObjectNode spec = (refusal.message().contains(NO_POOL) || ErrorCause.SUBNET_OF_NODE.isOf(response))
+				? readSpec(request.body()) : null;
 		return (spec != null) ? createWithSubnet(spec, request, refusal.response(), next) : refusal.response();
 	}
 
@@ -95,7 +94,7 @@ public final class SubnetFilter implements EngineFilter {
 					return response;
 				}
 				Refusal last = Refusal.of(response);
-				if (!last.message().contains(OVERLAPS) && !last.message().contains(NetworkGuardFilter.HOLDS_NODE)) {
+				if (!last.message().contains(OVERLAPS) && !ErrorCause.SUBNET_OF_NODE.isOf(response)) {
 					return last.response();
 				}
 				refused.add(subnet);

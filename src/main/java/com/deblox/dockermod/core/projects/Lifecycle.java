@@ -58,6 +58,14 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) 
 	 * @throws DaemonError if one fails
 	 */
 	public static void run(List<JsonNode> hooks, String id, EngineClient client) {
+		run("its hook", hooks, id, client);
+	}
+
+	/**
+	 * Runs other commands in the way of hooks.
+	 * @param title stands before the program's name in an error
+	 */
+	public static void run(String title, List<JsonNode> hooks, String id, EngineClient client) {
 		for (JsonNode hook : hooks) {
 			ContainerDetails container = client.inspect(id);
 			EngineClient owner = (container.owner().isEmpty() || !client.context().caller().isAdmin()) ? client
@@ -69,7 +77,7 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) 
 				.exitCode();
 			if (code != 0) {
 				throw new DaemonError(ErrorCode.CONFLICT.status(),
-						"its hook " + hook.path("Cmd").path(0).asString("") + " ended with exit code " + code);
+						title + " " + hook.path("Cmd").path(0).asString("") + " ended with exit code " + code);
 			}
 		}
 	}

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.docker.LogReader;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 
@@ -118,8 +119,8 @@ public final class StartupCheck {
 		}
 		if (failure != null) {
 			boolean showsLog = !failsCheck(failure.container()) && !failure.lastLines().isEmpty();
-			throw new DaemonError(CONFLICT,
-					failure.reason() + (showsLog ? ". Its last lines: " + failure.lastLines() : ""));
+			throw new DaemonError(CONFLICT, failure.reason(),
+					showsLog ? ReleasedPhrases.LAST_LINES + failure.lastLines() : "");
 		}
 	}
 

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import com.deblox.dockermod.server.security.SignInException;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
@@ -218,7 +219,8 @@ final class ProviderClient {
 					"The provider refuses the client of this cluster (" + reason + "): ask " + this.settings.contact()
 							+ " to compare the settings " + OidcProperties.PREFIX + "* with those of the provider");
 		}
-		throw SignInException.unproven("The provider refused the sign-in (" + reason + "): sign in again");
+		throw SignInException
+			.unproven("The provider refused the sign-in (" + reason + ")" + ReleasedPhrases.SIGN_IN_AGAIN);
 	}
 
 	/** Everybody can cause a warning, so the log gets one a minute. */

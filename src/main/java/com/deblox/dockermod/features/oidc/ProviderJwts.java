@@ -9,6 +9,7 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.core.tokens.SignInTokens;
 import com.deblox.dockermod.server.security.ProviderTokens;
 import com.deblox.dockermod.server.security.SignInException;
@@ -101,7 +102,8 @@ final class ProviderJwts implements ProviderTokens {
 	Map<String, Object> idTokenClaims(String token, @Nullable String nonce) {
 		Jwt jwt = validate(token, this.settings.requiredClientId());
 		if (nonce != null && !nonce.equals(jwt.getClaimAsString("nonce"))) {
-			throw SignInException.unproven("The provider's token belongs to another sign-in: sign in again");
+			throw SignInException
+				.unproven("The provider's token belongs to another sign-in" + ReleasedPhrases.SIGN_IN_AGAIN);
 		}
 		return jwt.getClaims();
 	}

@@ -28,6 +28,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import org.slf4j.Logger;
@@ -49,9 +50,6 @@ import tools.jackson.databind.node.ObjectNode;
  * {@link Reconnection} would lose.
  */
 final class NameMasks {
-
-	/** The start of each problem that concerns only one container. */
-	static final String OF_CONTAINER = "the container ";
 
 	private static final Logger logger = LoggerFactory.getLogger(NameMasks.class);
 
@@ -209,7 +207,7 @@ final class NameMasks {
 		try {
 			for (String id : this.local.containers().keySet()) {
 				ContainerDetails container = inspect(client, id);
-				String subject = OF_CONTAINER + container.name();
+				String subject = ReleasedPhrases.OF_CONTAINER + container.name();
 				boolean runs = container.isRunning();
 				if (runs && DnsSettings.hasNdots(container.hostConfig())) {
 					problems.add(subject + " has the DNS option ndots, which hides the names of its overlays: "

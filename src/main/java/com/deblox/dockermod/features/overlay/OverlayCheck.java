@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.linux.FirewallKind;
@@ -160,7 +161,7 @@ public final class OverlayCheck {
 			int colon = problem.lastIndexOf(": ");
 			String what = "On " + node + ", " + ((colon < 0) ? problem : problem.substring(0, colon));
 			String fix = (colon < 0) ? "look into its log: journalctl -u dockermod" : problem.substring(colon + 2);
-			return problem.startsWith(NameMasks.OF_CONTAINER)
+			return problem.startsWith(ReleasedPhrases.OF_CONTAINER)
 					? Finding.warning("overlay", node, what, "This container can miss a service, or reach a wrong one.",
 							fix)
 					: Finding.error("overlay", node, what, "Networks that span hosts do not work there.", fix);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.problems.Problem.Kind;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,6 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	 * exits. A container that has failed and stays dead keeps its problem.
 	 */
 	static final long RECENT = 600;
-
-	private static final String OUT_OF_MEMORY = "it ran out of memory";
-
-	private static final String ENDED = "its command ended with ";
 
 	private static final int LOOP = 3;
 
@@ -96,16 +93,16 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 		if (is("running") && this.exits.count() == 0) {
 			return (this.before != null) ? this.before.reason() : "";
 		}
-		return wasOutOfMemory() ? OUT_OF_MEMORY : exit(code());
+		return wasOutOfMemory() ? ReleasedPhrases.OUT_OF_MEMORY : exit(code());
 	}
 
 	private static String exit(int code) {
-		return ENDED + code;
+		return ReleasedPhrases.ENDED + code;
 	}
 
 	/** Whether a reason is this class's own words for an exit, and not the daemon's. */
 	static boolean isExit(String reason) {
-		return reason.equals(OUT_OF_MEMORY) || reason.matches(ENDED + "-?\\d+");
+		return reason.equals(ReleasedPhrases.OUT_OF_MEMORY) || reason.matches(ReleasedPhrases.ENDED + "-?\\d+");
 	}
 
 	private boolean wasOutOfMemory() {

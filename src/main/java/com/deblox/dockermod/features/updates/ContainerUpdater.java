@@ -2,7 +2,9 @@ package com.deblox.dockermod.features.updates;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -11,8 +13,10 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.core.placement.CreateOrder;
@@ -165,8 +169,16 @@ public final class ContainerUpdater {
 		}
 		UpdateTarget old = resolved(UpdateTarget.of(inspected.node(), new ContainerDetails(json)), context);
 		NodeResponse response = update(old, change, registryAuth, isPrepared, context);
-		return (response.isError() && FullDisk.isCause(response.errorMessage().split("Its last lines", 2)[0]))
-				? nameFullDisk(response, old.node(), context) : response;
+		return (response.isError() && hasFullDisk(response)) ? nameFullDisk(response, old.node(), context) : response;
+	}
+
+	/** A pull and an older node name no cause. */
+	private static boolean hasFullDisk(NodeResponse error) {
+		Optional<ErrorCause> cause = (error instanceof NodeResponse.Answered answer)
+				? ErrorCause.of(answer.toResponse()) : Optional.empty();
+		return cause.map(ErrorCause.FULL_DISK::equals)
+			.orElseGet(() -> FullDisk
+				.isCause(error.errorMessage().split(Pattern.quote(ReleasedPhrases.LAST_LINES), 2)[0]));
 	}
 
 	private NodeResponse nameFullDisk(NodeResponse response, NodeName node, RequestContext context) {

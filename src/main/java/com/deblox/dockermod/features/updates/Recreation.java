@@ -106,9 +106,9 @@ final class Recreation {
 		catch (DaemonError ex) {
 			String error = rollBack(pairs, followers, this.client::start);
 			whenRolledBack.accept(culprit, ex.getMessage());
-			throw new DaemonError(CONFLICT, failed + ((error == null) ? ", so the old one is back: " : ": ")
-					+ ex.getMessage() + (replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts())
-					+ ((error == null) ? "" : ". The rollback has failed, too, and the node tries it again: " + error));
+			throw ex.within(CONFLICT, failed + ((error == null) ? ", so the old one is back: " : ": "),
+					(replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts()) + ((error == null) ? ""
+							: ". The rollback has failed, too, and the node tries it again: " + error));
 		}
 		finish(pairs);
 		return new Result(pairs.getFirst().id(), warnings,

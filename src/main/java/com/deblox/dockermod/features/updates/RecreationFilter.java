@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -131,7 +132,8 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		}
 		catch (DaemonError ex) {
 
-			return EngineResponse.error(this.self, ex.status(), ex.getMessage());
+			ErrorCause cause = FullDisk.isCause(ex.beforeLog()) ? ErrorCause.FULL_DISK : ErrorCause.OTHER;
+			return cause.addTo(EngineResponse.error(this.self, ex.status(), ex.getMessage()));
 		}
 
 	}

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.linux.FirewallKind;
 import com.deblox.dockermod.base.linux.FirewallRule;
@@ -92,7 +93,8 @@ final class Diagnosis {
 		if (!node.conflict().isEmpty()) {
 			// the message ends with its fix: after a colon, or after a full stop in older
 			// versions
-			String[] parts = node.conflict().split("(?<=here first|is lost)[:.] ", 2);
+			String[] parts = node.conflict()
+				.split("(?<=" + ReleasedPhrases.WAS_FIRST + "|" + ReleasedPhrases.IS_LOST + ")[:.] ", 2);
 			error("identity", node.node(), "At " + node.member() + ": " + parts[0],
 					"It answers nothing, and its containers are not in lists.",
 					"at " + hostOf(node) + ": " + parts[parts.length - 1]);

@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.BadCredentialsException;
@@ -99,15 +100,24 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 		boolean expired = this.signedTokens.isExpired(token);
 		if (expired || register == null || !register.admits(token)) {
 			String name = token.caller().name();
-			String reason = "This token of " + name + (expired ? " expired at " + token.expires() : " was revoked")
+			String reason = ReleasedPhrases.TOKEN + name + (expired ? " expired at " + token.expires() : " was revoked")
 					+ ": ";
 			AuthenticationException refusal = token.isOfSignIn()
 					? SignInException.unproven(reason + "sign in again, as with 'dockermod login'")
-					: new BadCredentialsException(reason);
+					: new EndedTokenException(reason);
 			refusal.setAuthenticationRequest(UsernamePasswordAuthenticationToken.unauthenticated(name, null));
 			throw refusal;
 		}
 		return CurrentCaller.authentication(token.caller(), token);
+	}
+
+	/** A token of this cluster has expired, or was revoked. */
+	static final class EndedTokenException extends BadCredentialsException {
+
+		EndedTokenException(String reason) {
+			super(reason);
+		}
+
 	}
 
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.server.web.ErrorWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -86,6 +87,9 @@ final class CallerEntryPoint implements AuthenticationEntryPoint {
 			delayIfFrequent();
 		}
 		this.refused.count(wrong ? RefusedCallers.Reason.WRONG_TOKEN : RefusedCallers.Reason.NO_TOKEN);
+		if (ex instanceof CallerAuthenticationManager.EndedTokenException) {
+			response.setHeader(ErrorCause.HEADER, ErrorCause.ENDED_TOKEN.name());
+		}
 		if (!ofPage && !isScript(request)) {
 			// makes a browser prompt for a password
 			response.setHeader("WWW-Authenticate", "Basic realm=\"DockerMod\"");

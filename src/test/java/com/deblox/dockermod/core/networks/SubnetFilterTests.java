@@ -15,8 +15,11 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.FakeEngine;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.core.routing.FakeCluster;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,17 @@ class SubnetFilterTests {
 	void createWhenTheClientAsksOnlyForASizeTakesASubnetOfThatSize(String asked, String taken) throws IOException {
 		create(engine("", "198.18.0.0/15"), "{\"IPAM\":{\"Config\":[{\"Subnet\":\"" + asked + "\"}]}}").close();
 		assertThat(String.join(" ", this.subnets)).isEqualTo(taken);
+	}
+
+	@Test
+	void createWhenTheGuardRefusesTheChosenSubnetsTakesAnother() throws IOException {
+		NetworkGuardFilter guard = new NetworkGuardFilter(new NodeName("a"),
+				() -> List.of(FakeCluster.node("b", NodeState.UP)));
+		byte[] harmful = Requests.bytes("{\"IPAM\":{\"Config\":[{\"Subnet\":\"10.0.0.0/24\"}]}}");
+		this.daemon.answers((request) -> request.isRead() ? this.daemon.answer(200, "[]")
+				: subnetOf(request).equals("198.18.1.0/24") ? this.daemon.answer(201, "{}")
+						: guard.execute(request.withBody(harmful), this.daemon));
+		assertThat(create(engine("", "198.18.0.0/15"), "{}").status()).isEqualTo(201);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -86,6 +87,18 @@ class ContainerUpdaterTests {
 			.filteredOn((request) -> request.operation().name().equals("POST /images/create"))
 			.extracting((pull) -> pull.header(EngineRequest.REGISTRY_AUTH) != null)
 			.containsExactly(isLent);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "FULL_DISK, no room, true", "OTHER, no space left on device, false", ", no space left on device, true",
+			", it ended. Its last lines: no space left on device, false" })
+	void updateExplainsAFullDiskByItsCauseOrTheSentenceOfAnOlderNode(@Nullable ErrorCause cause, String message,
+			boolean isExplained) {
+		EngineResponse error = EngineResponse.error(RoutingCluster.B, 409, message);
+		this.cluster.dockerB.engine()
+			.answers((request) -> !request.path().segments().getLast().equals("recreate") ? recreate(request)
+					: (cause != null) ? cause.addTo(error) : error);
+		assertThat(update().errorMessage()).contains(message).matches((text) -> text.equals(message) != isExplained);
 	}
 
 	@Test

@@ -100,6 +100,7 @@ class CallersWithSignedTokenTests {
 		try (Stream bob = new Stream(token("bob")); Stream carol = new Stream(token("carol"))) {
 			REVOKED.add("bob");
 			assertThat(ask("Bearer " + token("bob")).body()).contains("This token of bob was revoked: send a token");
+			assertThat(ask("Bearer " + token("bob")).header("X-DockerMod-Cause")).isEqualTo("ENDED_TOKEN");
 			assertThat(bob.isEnded()).isTrue();
 			assertThat(carol.socket.getInputStream().available()).isZero();
 			assertThat(ask("Bearer " + token("carol")).status()).isEqualTo(200);

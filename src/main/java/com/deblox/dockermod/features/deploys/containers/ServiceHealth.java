@@ -25,6 +25,7 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -180,7 +181,7 @@ public final class ServiceHealth {
 	}
 
 	private static String stateOf(ContainerDetails container) {
-		return container.hasHealth() ? "Healthy" : "Running";
+		return container.hasHealth() ? ReleasedPhrases.HEALTHY : "Running";
 	}
 
 	/**

@@ -73,12 +73,11 @@ public final class StaticProxies {
 				List<JsonNode> execs = processesOf(one).stream()
 					.flatMap((process) -> reloadOf(process).stream())
 					.toList();
-				Lifecycle.run(execs, one.id(), this.client);
+				Lifecycle.run("the reload of", execs, one.id(), this.client);
 				this.client.pause(execs.isEmpty() ? Duration.ZERO : HANDOVER);
 			}
 			catch (DaemonError | EngineException ex) {
-				faults.add(one.name() + ", which may still use old addresses ("
-						+ String.valueOf(ex.getMessage()).replace("its hook", "the reload of")
+				faults.add(one.name() + ", which may still use old addresses (" + ex.getMessage()
 						+ "): fix what 'nginx -t' in it reports, and deploy again");
 			}
 		});

@@ -17,33 +17,42 @@ import org.jspecify.annotations.Nullable;
  * that
  * @param changes why it is recreated, without any value
  * @param limited whether the limits of its owner allow only one replica at a time
+ * @param keepsAddress whether it stops first only to get its address again, for a client
+ * that looks that up once
  */
 public record DeployStep(String service, Action action, String image, long containers,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Order order,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason,
-		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes, @JsonIgnore boolean limited) {
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes, @JsonIgnore boolean limited,
+		@JsonIgnore boolean keepsAddress) {
 
 	DeployStep(String service, Action action, String image, long containers) {
-		this(service, action, image, containers, null, null, List.of(), false);
+		this(service, action, image, containers, null, null, List.of(), false, false);
 	}
 
 	DeployStep because(List<String> changes) {
 		return new DeployStep(this.service, this.action, this.image, this.containers, this.order, this.reason, changes,
-				this.limited);
+				this.limited, this.keepsAddress);
 	}
 
 	DeployStep withNote(String note) {
-		return with(this.action, this.order, (this.reason != null) ? this.reason + " " + note : note);
+		return new DeployStep(this.service, this.action, this.image, this.containers, this.order,
+				(this.reason != null) ? this.reason + " " + note : note, this.changes, this.limited, this.keepsAddress);
+	}
+
+	DeployStep keepingAddress(String reason) {
+		return new DeployStep(this.service, Action.RECREATE, this.image, this.containers, Order.STOP_FIRST, reason,
+				this.changes, this.limited, true);
 	}
 
 	DeployStep oneAtATime(@Nullable Order order) {
 		return new DeployStep(this.service, this.action, this.image, this.containers, order, this.reason, this.changes,
-				true);
+				true, this.keepsAddress);
 	}
 
 	DeployStep with(Action action, @Nullable Order order, @Nullable String reason) {
 		return new DeployStep(this.service, action, this.image, this.containers, order, reason, this.changes,
-				this.limited);
+				this.limited, false);
 	}
 
 	public boolean is(Action... actions) {

@@ -30,8 +30,6 @@ public record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps
 		Map<String, List<ContainerSummary>> existing, boolean spans,
 		Function<ContainerView, StaticProxies.Kind> programs) {
 
-	public static final String ONCE = " may look its address up only once";
-
 	private static final String BRIDGE = "A proxy that finds it by name can lose requests, because Docker also names replicas "
 			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
 			+ ".";
@@ -47,9 +45,8 @@ public record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps
 		DeployStep chosen = findOrder(step, image, shares);
 		String reloaded = staying(step.service()).filter((other) -> kindOf(other) == StaticProxies.Kind.RELOADED)
 			.collect(Collectors.joining(" and "));
-		if (UpdateConfig.of(this.model.entry("services", step.service())).order() == null
-				&& (String.valueOf(chosen.reason()).contains(ONCE)
-						|| staying(step.service()).anyMatch((other) -> kindOf(other) == StaticProxies.Kind.STATIC))) {
+		if (UpdateConfig.of(this.model.entry("services", step.service())).order() == null && (chosen.keepsAddress()
+				|| staying(step.service()).anyMatch((other) -> kindOf(other) == StaticProxies.Kind.STATIC))) {
 			chosen = chosen.withNote("If its address changes, the deploy restarts a proxy that it cannot reload.");
 		}
 		return reloaded.isEmpty() ? chosen
@@ -69,7 +66,7 @@ public record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps
 		// Docker gives a new container the address that has just become free, as after
 		// compose's own recreate
 		if (obstacle.isEmpty() && !clients.isEmpty() && !this.spans && config.order() == null) {
-			obstacle = Optional.of(new Obstacle(clients + ONCE,
+			return step.keepingAddress(new Obstacle(clients + " may look its address up only once",
 					"let that service look it up for each request, and set deploy.update_config.order to start-first")
 				.describe(isDown));
 		}

@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Retirement;
@@ -139,9 +140,9 @@ final class OldReplicas {
 
 	private void stop(List<ContainerDetails> old, BiConsumer<List<ContainerDetails>, Runnable> withoutTraffic) {
 		List<ContainerDetails> running = old.stream().filter(ContainerDetails::isRunningOrRestarting).toList();
-		running.forEach((one) -> this.progress.print(one.name(), "Stopping the old one"));
+		running.forEach((one) -> this.progress.print(one.name(), ReleasedPhrases.STOPPING_OLD));
 		withoutTraffic.accept(running, () -> Concurrently.forEach(old, this::stop));
-		running.forEach((one) -> this.progress.print(one.name(), "Stopped the old one"));
+		running.forEach((one) -> this.progress.print(one.name(), ReleasedPhrases.STOPPED_OLD));
 	}
 
 }

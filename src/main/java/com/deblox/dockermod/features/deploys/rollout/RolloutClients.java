@@ -17,7 +17,6 @@ import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.containers.StaticProxies;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
-import com.deblox.dockermod.features.deploys.plan.ReplacementOrder;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 
 /**
@@ -67,12 +66,11 @@ final class RolloutClients {
 	 */
 	void replaced(DeployStep step) {
 		String service = step.service();
-		boolean wasMeantToKeep = String.valueOf(step.reason()).contains(ReplacementOrder.ONCE);
 		StaticProxies ofFresh = new StaticProxies(this.state.client());
 		List<String> clients = Stream.concat(old(service).filter((one) -> switch (this.proxies.kindOf(one)) {
 			case STATIC -> true;
 			case RELOADED -> false;
-			case UNKNOWN -> wasMeantToKeep && this.run.model()
+			case UNKNOWN -> step.keepsAddress() && this.run.model()
 				.dependencies(one.label(Labels.SERVICE))
 				.stream()
 				.anyMatch((needed) -> needed.service().equals(service));

@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
@@ -29,7 +30,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 	/** Returns the failure for the client. */
 	DeployFailure rollBack(DeploySettlement settlement, RuntimeException cause) {
 		boolean hasBegun = !Objects.requireNonNull(this.deploy.journal()).replicas().isEmpty();
-		this.run.progress().print(hasBegun ? "Rolling back" : "");
+		this.run.progress().print(hasBegun ? ReleasedPhrases.ROLLING_BACK : "");
 		DeploySettlement.Outcome outcome = settlement.settle(this.deploy, this.run.context(), this.run.progress());
 		advise(hasBegun);
 		Optional<String> fault = outcome.faults()
@@ -42,13 +43,13 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 					+ (outcome.isOver() ? "" : "The node keeps trying. ") + "'dockermod ps -a' shows the containers.",
 					List.of());
 		}
-		return new DeployFailure(cause.getMessage() + (!hasBegun ? ""
-				: "\nThe deploy is rolled back: all services are as they were" + (this.run.plan()
-					.goal()
-					.waiting()
-					.lost()
-					.isEmpty() ? "."
-							: " on the available hosts. The replicas of the others may be given up, until the next deploy creates them again.")));
+		return new DeployFailure(cause.getMessage() + (!hasBegun ? "" : "\n" + ReleasedPhrases.ROLLED_BACK + (this.run
+			.plan()
+			.goal()
+			.waiting()
+			.lost()
+			.isEmpty() ? "."
+					: " on the available hosts. The replicas of the others may be given up, until the next deploy creates them again.")));
 	}
 
 	private void advise(boolean hasBegun) {

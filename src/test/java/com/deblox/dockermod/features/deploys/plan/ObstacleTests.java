@@ -62,7 +62,8 @@ class ObstacleTests {
 	void findTellsASiteWithoutAKnownDatabaseHowToStartFirst(String service, String remedy) {
 		ImageDetails image = new ImageDetails(
 				json("{'Config':{'Volumes':{'/a':{},'/b':{}},'Healthcheck':{'Test':['CMD','true']}}}"));
-		Obstacle found = Obstacle.findOfNew(json(service.replace("SITE", "'dockermod.domain':'a.test'")), image)
+		Obstacle found = Obstacle
+			.findOfNew(new ComposeService("web", json(service.replace("SITE", "'dockermod.domain':'a.test'"))), image)
 			.orElseThrow();
 		assertThat(found.reason()).isEqualTo("it writes to /a and /b");
 		assertThat(found.remedy()).startsWith(remedy).matches((text) -> text.isEmpty() == remedy.isEmpty());

@@ -44,6 +44,8 @@ class ReplacementOrderTests {
 			.choose(web, new ImageDetails(json("{}")), false);
 		assertThat(step.order()).isEqualTo(order);
 		assertThat(String.valueOf(step.reason())).contains(reason);
+		assertThat(step.keepsAddress()).isEqualTo(reason.contains("look its address up"));
+		assertThat(JsonMapper.shared().writeValueAsString(step)).doesNotContain("keepsAddress");
 	}
 
 	private static ObjectNode json(String text) {
