@@ -42,12 +42,6 @@ public final class ComposeModel {
 
 	private static final String PLATFORM = "DOCKER_DEFAULT_PLATFORM";
 
-	/**
-	 * Compose reads the JSON as YAML, which refuses or changes these characters unless
-	 * they are escaped.
-	 */
-	private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
-
 	private final String project;
 
 	private final String folder;
@@ -368,11 +362,8 @@ public final class ComposeModel {
 		arguments.addAll(List.of(words));
 		this.secrets.mark(input);
 		Map<String, String> values = this.secrets.reveal(this.variables);
-		return new ComposeProgram.Command(arguments, values, asYaml(this.secrets.reveal(input)), this.config);
-	}
-
-	static String asYaml(String json) {
-		return NOT_YAML.matcher(json).replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
+		return new ComposeProgram.Command(arguments, values, ComposeText.asYaml(this.secrets.reveal(input)),
+				this.config);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -118,7 +119,7 @@ public final class IsolatedModel {
 			}
 			return entry.has("file") && stored == null;
 		}));
-		return ComposeModel
+		return ComposeText
 			.asYaml(this.model.retain("services", "volumes", "networks", "configs", "secrets").toPrettyString()) + "\n";
 	}
 
