@@ -1,0 +1,105 @@
+package com.deblox.dockermod.features.nightly;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+
+import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * The main path of the nightly job and of the restores from it, with real restic.
+ * {@link NightlyLabTests} has the long drills.
+ */
+class OneNightLabTests extends LabTests {
+
+	@TempDir
+	private Path folder;
+
+	@BeforeEach
+	void setUp() {
+		clear();
+		dockermod("backups setup " + repository() + " --try --directory " + this.folder);
+	}
+
+	@AfterEach
+	void clean() {
+		node1.send("POST", "/cluster/backups/nightly?expected=false");
+		MoveLab.clear();
+	}
+
+	/** Needs no compose, so it also runs on a kernel without Landlock. */
+	@Test
+	void volumeOfARunningContainerComesBackWithTheCluster() {
+		MoveLab.onDaemon("node2", "run -d --name writer --stop-signal KILL -v notes:/d busybox sleep 100000");
+		MoveLab.onDaemon("node2", "exec writer sh -c", "echo monday >/d/file");
+		await(30).until(() -> !node1.listedIds().isEmpty());
+		assertThat(dockermod("backups run --directory " + this.folder)).contains("1 of 1 backups are complete")
+			.containsPattern("notes.* verified");
+		MoveLab.onDaemon("node2", "exec writer true");
+		assertThat(dockermod("backups run --unless-done --directory " + this.folder))
+			.contains("has just saved everything");
+
+		clear();
+		String restore = "cluster restore " + repository() + " --skip writer --directory " + this.folder;
+		assertThat(dockermod(restore)).containsPattern("notes .* node2 +restored\n");
+		assertThat(dockermod(restore)).containsPattern("notes .* restored earlier");
+		assertThat(MoveLab.onDaemon("node2", "run --rm -v notes:/d busybox cat /d/file")).contains("monday");
+	}
+
+	@Test
+	void projectIsTriedAndGetsItsDataBack() {
+		assumeTrue(Lab.hasLandlock());
+		try {
+			lab.run("shell", "node1", "bash", "-c", FireDrill.FUNCTIONS + "cd " + this.folder + "\n"
+					+ """
+							mkdir diary
+							cat >diary/compose.yaml <<END
+							services:
+							  db: {image: busybox, command: sleep 100000, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}, volumes: ['data:/d']}
+							volumes: {data: {}}
+							END
+							dockermod deploy --from-checkout --pull never --project-directory diary --on node1
+							docker exec diary-db-1 sh -c 'echo monday >/d/file'
+							""");
+			assertThat(dockermod("backups run --directory " + this.folder)).containsPattern("diary +worked");
+			assertThat(MoveLab.containers("node1")).noneMatch((name) -> name.startsWith("try-"));
+			MoveLab.onDaemon("node1", "exec diary-db-1 rm /d/file");
+			dockermod("restore diary --at latest --replace");
+			assertThat(MoveLab.onDaemon("node1", "exec diary-db-1 cat /d/file")).contains("monday");
+		}
+		finally {
+			MoveLab.clear();
+			await(30).until(() -> node1.send("DELETE", "/cluster/projects/diary/files?node=node1").status() == 204);
+		}
+	}
+
+	private static void clear() {
+		MoveLab.clear();
+		await(30)
+			.untilAsserted(() -> assertThat(node1.send("GET", "/cluster/backups").json().path("subjects")).isEmpty());
+	}
+
+	private String repository() {
+		return this.folder.resolve("repository").toString();
+	}
+
+	private String dockermod(String words) {
+		CommandResult result = CommandResult.with(
+				Map.of("DOCKERMOD_NODE", node1.uri(), "DOCKERMOD_TOKEN", node1.token(), "PATH", System.getenv("PATH"),
+						"HOME", this.folder.toString(), "RESTIC_REPOSITORY", repository(), "RESTIC_PASSWORD", "test"),
+				Clock.systemUTC(), words.split(" ", -1));
+		assertThat(result.status()).as("%s: %s", words, result).isZero();
+		return result.out() + result.err();
+	}
+
+}
