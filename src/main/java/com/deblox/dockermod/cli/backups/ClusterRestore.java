@@ -307,8 +307,10 @@ public final class ClusterRestore {
 
 	private void note(StoredBackup backup, Result result, String message) {
 		boolean isPlaced = !List.of(Result.EARLIER, Result.LEFT_OUT, Result.EXISTS).contains(result);
-		this.table.put(backup.subject(), new Row(backup.shownTime(),
-				isPlaced ? this.hosts.getOrDefault(backup.host(), Listing.NONE) : Listing.NONE, result, message));
+		this.table.put(backup.subject(),
+				new Row(backup.shownTime() + (this.plan.passedOver().containsKey(backup) ? " (not the newest)" : ""),
+						isPlaced ? this.hosts.getOrDefault(backup.host(), Listing.NONE) : Listing.NONE, result,
+						message));
 	}
 
 	/** Prints the table, and returns the exit status. */
@@ -319,6 +321,7 @@ public final class ClusterRestore {
 							+ RecoveryPlan.skipOption(subject))));
 		this.plan.leftOut().forEach((backup) -> note(backup, Result.LEFT_OUT, ""));
 		this.table.print(this.output);
+		this.plan.passedOver().values().forEach(this.output::warning);
 		if (!this.plan.leftOut().isEmpty()) {
 			this.output.say(
 					"What is left out was skipped, or was gone before the last backup. 'dockermod restore NAME --at latest --start' brings it back, with --leave for each of its volumes that is back already.");

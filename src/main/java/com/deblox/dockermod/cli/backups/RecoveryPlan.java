@@ -26,9 +26,11 @@ import com.deblox.dockermod.cli.output.CliJson;
  * @param leftOut the backups of what the cluster no longer had, and of what the user
  * skips
  * @param containers those that ran outside projects, and have no archive of their own
+ * @param passedOver the warning for each backup that is not the newest of its subject
  */
 record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBackup> backups,
-		List<BackupSubject> missing, List<StoredBackup> leftOut, List<BackupSubject> containers) {
+		List<BackupSubject> missing, List<StoredBackup> leftOut, List<BackupSubject> containers,
+		Map<StoredBackup, String> passedOver) {
 
 	static RecoveryPlan of(Repository repository, String at, List<String> skipped, Clock clock) {
 		Map<BackupSubject, List<StoredBackup>> all = repository.backups()
@@ -53,12 +55,11 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 			.map((name) -> find(name, Stream.concat(subjects.stream(), containers.stream()).toList()))
 			.toList();
 		RecoveryPlan plan = new RecoveryPlan(snapshot, cluster, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
-				containers.stream().filter((one) -> !unwanted.contains(one)).toList());
+				containers.stream().filter((one) -> !unwanted.contains(one)).toList(), new LinkedHashMap<>());
+		String time = snapshot.hasId(at) ? snapshot.shownTime() : at;
 		for (BackupSubject subject : subjects) {
 			boolean isWanted = !unwanted.contains(subject);
-			StoredBackup backup = StoredBackup
-				.choose(all.getOrDefault(subject, List.of()), snapshot.hasId(at) ? snapshot.shownTime() : at, clock)
-				.orElse(null);
+			StoredBackup backup = StoredBackup.choose(all.getOrDefault(subject, List.of()), time, clock).orElse(null);
 			if (backup != null) {
 				// a job that has died saved no cluster's part after its archives
 				((isWanted && (existed.contains(subject) || backup.time().isAfter(snapshot.time()))) ? plan.backups
@@ -69,6 +70,8 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 				plan.missing.add(subject);
 			}
 		}
+		plan.backups.forEach((one) -> one.describeNewer(all.getOrDefault(one.subject(), List.of()), time, clock)
+			.ifPresent((warning) -> plan.passedOver.put(one, warning)));
 		// shared data comes from its own project's archive, or else from the newest
 		List<BackupContents> outer = plan.contents().filter((one) -> plan.contents().anyMatch(one::surrounds)).toList();
 		plan.backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(new BackupContents(one)))

@@ -33,7 +33,10 @@ final class RestoreSource {
 				JobSettings.of(Path.of(JobSettings.FOLDER), environment).withPassword(environment), environment,
 				command.err());
 		if (this.chosen == null) {
-			this.chosen = choose(repository.backups(), file.toString(), at, environment.clock());
+			List<StoredBackup> all = repository.backups();
+			this.chosen = choose(all, file.toString(), at, environment.clock());
+			this.chosen.describeNewer(all, at, environment.clock())
+				.ifPresent((newer) -> command.err().printNow("Warning: " + newer));
 			command.out()
 				.printNow("Reading the backup of " + this.chosen.subject().fullName() + " from "
 						+ this.chosen.shownTime() + ".");

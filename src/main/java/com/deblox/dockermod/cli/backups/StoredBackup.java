@@ -150,9 +150,7 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		if (isId(at)) {
 			return backups.stream().filter((one) -> one.hasId(at)).findFirst();
 		}
-		double limit = at.equals("latest") ? Double.MAX_VALUE : Double
-			.parseDouble(TextFormat.epochSeconds("--at", text, clock))
-				+ (at.matches("today|yesterday|\\d{4}-\\d\\d-\\d\\d") ? Duration.ofDays(1).toSeconds() - 1.0 : 0);
+		double limit = limitOf(text, clock);
 		Optional<StoredBackup> chosen = backups.stream()
 			.filter((one) -> one.isComplete() && (double) one.time().getEpochSecond() <= limit)
 			.max(Comparator.comparing(StoredBackup::time));
@@ -163,6 +161,29 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 						+ ", which lies in the future: correct this host's clock, or take the last backup up to now with --at now");
 			});
 		return chosen;
+	}
+
+	private static double limitOf(String text, Clock clock) {
+		String at = normalize(text);
+		return at.equals("latest") ? Double.MAX_VALUE : Double.parseDouble(TextFormat.epochSeconds("--at", text, clock))
+				+ (at.matches("today|yesterday|\\d{4}-\\d\\d-\\d\\d") ? Duration.ofDays(1).toSeconds() - 1.0 : 0);
+	}
+
+	/** Names the newest backup that {@link #choose} has passed over for this one. */
+	Optional<String> describeNewer(List<StoredBackup> backups, String at, Clock clock) {
+		if (isId(at)) {
+			return Optional.empty();
+		}
+		double limit = limitOf(at, clock);
+		return backups.stream()
+			.filter((one) -> one.subject().equals(subject()) && !one.isComplete() && one.time().isAfter(this.time)
+					&& (double) one.time().getEpochSecond() <= limit)
+			.max(Comparator.comparing(StoredBackup::time))
+			.map((one) -> "The backup of " + subject().fullName() + " from " + shownTime()
+					+ " is not the newest: that from " + one.shownTime()
+					+ " is incomplete. To take it anyway, run 'dockermod restore " + subject().name() + " --at "
+					+ one.shortId()
+					+ (one.starts() ? " --replace'." : " --folders' once the present data is out of its way."));
 	}
 
 }

@@ -46,7 +46,7 @@ final class BackupHost {
 		this.env.put("NOW", this.now.toString());
 		InstantSource time = () -> this.now;
 		CommandResult result = CommandResult.with(this.env, time.withZone(ZoneOffset.UTC),
-				(words + " --directory " + this.home).split(" ", -1));
+				(words.startsWith("restore") ? words : words + " --directory " + this.home).split(" ", -1));
 		assertThat(result.status()).as("%s: %s", words, result).isEqualTo(status);
 		return result.out() + result.err();
 	}

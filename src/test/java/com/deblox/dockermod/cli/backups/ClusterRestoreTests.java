@@ -118,6 +118,25 @@ class ClusterRestoreTests {
 	}
 
 	@Test
+	void restoresNameTheNewerBackupThatTheyPassOver() {
+		this.lost.projects.put("shop", "newer orders");
+		this.lost.incomplete.add("shop");
+		this.host.connect(this.lost);
+		this.host.run(4, "backups run");
+		String id = this.host.run(0, "backups -p shop -q").lines().toList().getLast();
+		String advice = "'dockermod restore shop --at " + id + " --replace'";
+		this.host.connect(this.cluster);
+		assertThat(this.host.run(0, RESTORE + " --dry-run")).contains(advice);
+		assertThat(this.host.run(0, RESTORE + " --dry-run --at yesterday")).doesNotContain("newest");
+		assertThat(this.host.run(0, RESTORE)).contains(advice).containsOnlyOnce("(not the newest)");
+		assertAllIsBack();
+		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
+		assertThat(this.host.run(0, "restore shop new --at latest")).contains(advice);
+		assertThat(this.host.run(0, "restore shop new --at " + id)).doesNotContain("newest");
+		assertThat(this.cluster.projects).containsEntry("shop", "newer orders");
+	}
+
+	@Test
 	void refusedIngressCostsNoProject() {
 		this.cluster.node.error("/cluster/ingress/hosts", 409, "{\"error\": \"Port 80 is taken\"}");
 		assertThat(this.host.run(4, RESTORE)).contains("Port 80 is taken").containsPattern("ingress .* incomplete");

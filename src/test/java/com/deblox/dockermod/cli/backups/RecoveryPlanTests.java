@@ -24,7 +24,7 @@ class RecoveryPlanTests {
 				backup("{'dockerInstance': 'a', 'ports': ['80/tcp']}", 2),
 				backup("{'dockerInstance': 'b', 'ports': ['80/tcp']}", 1));
 		RecoveryPlan plan = new RecoveryPlan(backups.getFirst(), new ClusterBackup(CliJson.read("{}")), backups,
-				List.of(), List.of(), List.of());
+				List.of(), List.of(), List.of(), Map.of());
 		assertThat(plan.assign(List.of("x", "y"), Map.of(), Map.of()))
 			.isEqualTo(Map.of("large", "x", "a", "y", "b", "x"));
 		assertThat(
