@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
@@ -142,7 +143,8 @@ public final class BackupCommand implements Callable<Integer> {
 	private int backUpAll() {
 		if (!this.name.isEmpty() || this.verify || !this.subject.isEmpty(false) || this.output.equals("-")) {
 			throw new CommandException(ExitStatus.USAGE,
-					"--all writes an archive for each project: name only a folder, as in 'dockermod backup --all -o /backups'");
+					"--all writes an archive for each project: name only a folder, as in 'dockermod backup --all -o /backups'. To leave a mount out, name it in the label "
+							+ Labels.BACKUP_LEAVE);
 		}
 		BackupSeries.Folder folder = new BackupSeries.Folder(Path.of(this.output), this.parent.environment().clock());
 		return new BackupSeries(this.parent.node(), messages(), this::withMode, folder).run(this.dryRun).status();

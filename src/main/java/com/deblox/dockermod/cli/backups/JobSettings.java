@@ -169,8 +169,8 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 		}
 		char[] typed = environment.readPassword("The password of " + this + ": ");
 		if (typed == null || typed.length == 0) {
-			throw new CommandException(ExitStatus.USAGE,
-					"The repository needs its password: name a file with --password-file, or set " + PASSWORD);
+			throw new CommandException(ExitStatus.USAGE, "The repository needs its password: set " + PASSWORD
+					+ ". 'backups setup' and 'cluster restore' also take --password-file");
 		}
 		return with(PASSWORD, String.valueOf(typed));
 	}

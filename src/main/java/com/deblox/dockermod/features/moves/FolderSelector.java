@@ -163,8 +163,8 @@ public final class FolderSelector {
 		}
 		else if (isBackup && !HostPaths.isOfKernel(real)) {
 			this.missing.add("A container mounts " + path + ", which belongs to its host, and is not saved: "
-					+ "if it has no data of yours, leave it out (--leave " + path + "), or name its mount in the label "
-					+ Labels.BACKUP_LEAVE + ".");
+					+ "if it has no data of yours, name its mount in the label " + Labels.BACKUP_LEAVE
+					+ ". A single backup can also leave it out (--leave " + path + ").");
 		}
 	}
 
