@@ -1,6 +1,6 @@
 #!/bin/sh
 # Stands in for restic in the fast tests, because each real start takes half a second for its key. A snapshot is a folder, whose id
-# changes with its tags. It applies no policy of 'forget'. The file fails-VERB in HOME lets a command fail.
+# changes with its tags. It applies no policy of 'forget'. The files fails-VERB, needs-agent and append-only in HOME change the storage.
 set -eu
 shift
 echo "$*" >>"$HOME/restic.log"
@@ -17,6 +17,8 @@ new_id() {
 }
 
 [ ! -e "$HOME/fails-$verb" ] || fail 'the storage refuses'
+[ ! -e "$HOME/needs-agent" ] || [ -n "${SSH_AUTH_SOCK-}" ] || fail 'Permission denied (publickey)'
+[ ! -e "$HOME/append-only" ] || [ "$verb" != forget ] || fail '403 Forbidden'
 [ "$verb" != init ] || mkdir "$HOME/repository"
 cd "$HOME/repository"
 
@@ -33,7 +35,7 @@ case $verb in
     id=$(new_id)
     cp -R "$3" "$id"
     printf ,%s "$2" >>"$id/head"
-    rm -r "$3"
+    [ -e ../append-only ] || rm -r "$3"
     ;;
   snapshots)
     echo "[$(find . -name head -exec awk '{

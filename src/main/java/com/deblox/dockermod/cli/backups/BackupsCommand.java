@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.backups;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -75,7 +76,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	}
 
 	@Command(
-			description = "Lets this host back up the cluster each night at 03:00. It creates the repository and prints its password, or opens an existing one. Repeat it to change the options.")
+			description = "Lets this host back up the cluster each night at 03:00. It creates the repository and prints its password, or opens an existing one. Repeat it to change an option, as with --try=false: the others stay.")
 	int setup(@Parameters(paramLabel = "REPOSITORY", description = REPOSITORY_HELP) String location,
 			@Option(names = "--password-file", paramLabel = "FILE",
 					description = PASSWORD_HELP) @Nullable Path passwordFile,
@@ -84,9 +85,7 @@ public final class BackupsCommand implements Callable<Integer> {
 		String cluster = client.clusterId();
 		DryRun.checkCreatable(this.directory);
 		JobSettings settings = options
-			.addTo(JobSettings.at(location, passwordFile, this.directory, this.parent.environment())
-				.with(JobSettings.TRY, false)
-				.with(JobSettings.LIVE, false));
+			.addTo(JobSettings.at(location, passwordFile, this.directory, this.parent.environment()));
 		if (options.dryRun) {
 			return say("This host would back up the cluster to " + settings + " each night, with the settings in "
 					+ settings.file() + ".");
@@ -94,6 +93,7 @@ public final class BackupsCommand implements Callable<Integer> {
 		settings = create(settings);
 		Repository repository = repository(settings);
 		repository.checkBelongsTo(cluster, repository.snapshots());
+		checkUnattended(settings);
 		settings.write();
 		client.expect(true);
 		settings.localFolder()
@@ -105,6 +105,22 @@ public final class BackupsCommand implements Callable<Integer> {
 		return say(new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, true)
 				? "This host backs up the cluster each night at 03:00. To make the first backup now, run 'dockermod backups run'."
 				: "This host has no timer of the package, so let cron run 'dockermod backups run --unless-done' each night.");
+	}
+
+	private void checkUnattended(JobSettings settings) {
+		try {
+			repository(settings).unattended().run("cat", "config", "--no-lock", "--no-cache");
+		}
+		catch (CommandException ex) {
+			// the next attempt needs the new password, but an earlier setup must stay
+			if (Files.notExists(settings.file())) {
+				settings.write();
+			}
+			throw new CommandException(ExitStatus.FAILED, "The nightly job could not open " + settings
+					+ ", because it has no terminal, no SSH agent, and only the variables in " + settings.file()
+					+ ": give this user an SSH key without a passphrase, or add the missing variable to that file, and repeat the setup.\n"
+					+ ex.getMessage(), ex);
+		}
 	}
 
 	/** Creates the repository unless it exists, and returns the settings that open it. */
@@ -137,7 +153,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	}
 
 	@Command(
-			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options add to those of the setup.")
+			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options override those of the setup.")
 	int run(@Mixin JobOptions options, @Option(names = "--unless-done",
 			description = "Do nothing if a run, as on a second host, has saved everything within the last 30 minutes") boolean unlessDone) {
 		NightlyJob job = new NightlyJob(new NightlyClient(this.parent::node), options.addTo(settings()),
@@ -191,11 +207,11 @@ public final class BackupsCommand implements Callable<Integer> {
 
 		@Option(names = "--try",
 				description = "Start each project's backup as an isolated copy, and remove that copy again")
-		private boolean tries;
+		private @Nullable Boolean tries;
 
 		@Option(names = "--live",
 				description = "Stop no container. The copy of a database without a backup label can be unusable")
-		private boolean live;
+		private @Nullable Boolean live;
 
 		@Option(names = "--keep-weeks", paramLabel = "NUMBER",
 				description = "The weekly backups to keep, beside all of the last 7 days (default: as before on this host, else the most that a run has kept in the repository, and at least 8)")
@@ -205,8 +221,9 @@ public final class BackupsCommand implements Callable<Integer> {
 		private boolean dryRun;
 
 		JobSettings addTo(JobSettings settings) {
-			JobSettings added = settings.with(JobSettings.TRY, this.tries || settings.has(JobSettings.TRY))
-				.with(JobSettings.LIVE, this.live || settings.has(JobSettings.LIVE));
+			JobSettings added = settings
+				.with(JobSettings.TRY, (this.tries != null) ? this.tries : settings.has(JobSettings.TRY))
+				.with(JobSettings.LIVE, (this.live != null) ? this.live : settings.has(JobSettings.LIVE));
 			return ((this.weeks != null) ? added.with(JobSettings.WEEKS, this.weeks) : added).checked();
 		}
 

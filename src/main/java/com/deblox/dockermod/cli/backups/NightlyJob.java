@@ -112,7 +112,7 @@ final class NightlyJob implements BackupSeries.Destination {
 			.toList();
 		step("The cluster's secrets, tokens and certificates are not saved",
 				() -> saveCluster(series, awaited, before));
-		step("The old backups are not removed", () -> this.repository.tidy(before));
+		step("The old backups are not removed", () -> tidy(before));
 		step("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);
 		this.client.reportNight(String.join(". ", this.errors));
@@ -120,6 +120,16 @@ final class NightlyJob implements BackupSeries.Destination {
 				|| new BackupTries(this.client, this.repository, this.lease, this.output).run(complete);
 		return (this.errors.isEmpty() && haveWorked) ? ExitStatus.SUCCESS
 				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
+	}
+
+	private void tidy(List<StoredBackup> before) {
+		if (this.repository.isAppendOnly(this.stored)) {
+			this.output.warning(this.repository
+					+ " is append-only, so all old backups stay. To remove them, let the storage allow deletions during one 'dockermod backups run'.");
+		}
+		else {
+			this.repository.tidy(before);
+		}
 	}
 
 	private BackupSeries.Result series(boolean dryRun) {

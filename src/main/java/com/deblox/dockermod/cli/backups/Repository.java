@@ -8,11 +8,14 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -47,6 +50,18 @@ final class Repository {
 		this.settings = settings;
 		this.environment = environment;
 		this.err = err;
+	}
+
+	/** Returns the repository as a timer reaches it, without the user's session. */
+	Repository unattended() {
+		Map<String, String> variables = new TreeMap<>(this.environment.env());
+		variables.keySet().retainAll(List.of("PATH", "HOME", "USER", "LOGNAME"));
+		// ssh asks this program in place of the terminal
+		variables.putAll(Map.of("SSH_ASKPASS", "false", "SSH_ASKPASS_REQUIRE", "force"));
+		return new Repository(this.settings,
+				new CliEnvironment(variables, this.environment.in(), this.environment.out(), this.environment.err(),
+						false, this.environment.socket(), this.environment.clock()),
+				this.err);
 	}
 
 	Restic start(List<String> arguments) throws IOException {
@@ -105,8 +120,26 @@ final class Repository {
 			.toList();
 	}
 
+	/** Returns the finished snapshots, each only with its latest tags. */
 	List<StoredBackup> backups() {
-		return snapshots().stream().filter(StoredBackup::hasResult).toList();
+		Map<String, StoredBackup> latest = new LinkedHashMap<>();
+		snapshots().stream()
+			.filter(StoredBackup::hasResult)
+			.forEachOrdered((one) -> latest.merge(one.value("upload").isEmpty() ? one.id() : one.mark(), one,
+					BinaryOperator.maxBy(Comparator.comparingInt((version) -> version.tags().size()))));
+		return List.copyOf(latest.values());
+	}
+
+	/**
+	 * Whether the storage deletes nothing. To add a tag, restic writes a new snapshot and
+	 * deletes the old one, so each new backup has tested that.
+	 */
+	boolean isAppendOnly(List<StoredBackup> added) {
+		return !added.isEmpty() && snapshots().stream()
+			.filter((one) -> !one.hasResult())
+			.map(StoredBackup::mark)
+			.collect(Collectors.toSet())
+			.containsAll(added.stream().map(StoredBackup::mark).toList());
 	}
 
 	/**

@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Map;
 
@@ -137,6 +138,38 @@ class NightlyJobTests {
 		assertThat(this.host.run(0, "backups run --dry-run")).contains("2 of 2 backups would be complete");
 		assertThat(this.cluster.node.requests).noneMatch((request) -> request.contains("/lease"));
 		assertThat(this.host.backups()).isEmpty();
+	}
+
+	@Test
+	void repeatedSetupChangesOnlyTheGivenOptions() {
+		this.host.run(0, "backups setup fake:storage --try --live");
+		this.host.run(0, "backups setup fake:storage --keep-weeks 12");
+		assertThat(this.home.resolve("nightly.env")).content().contains("TRY='true'", "LIVE='true'", "WEEKS='12'");
+		this.host.run(0, "backups setup fake:storage --live=false");
+		assertThat(this.home.resolve("nightly.env")).content().contains("TRY='true'", "LIVE='false'", "WEEKS='12'");
+	}
+
+	@Test
+	void setupThatNeedsTheShellsAgentFailsAndKeepsTheEarlierOne() throws IOException {
+		Files.createFile(this.home.resolve("needs-agent"));
+		this.host.env.put("SSH_AUTH_SOCK", this.home + "/agent");
+		assertThat(this.host.run(1, "backups setup fake:other")).contains("no SSH agent", "Permission denied");
+		assertThat(this.home.resolve("nightly.env")).content().contains("fake:storage");
+		Files.writeString(this.home.resolve("nightly.env"), "export SSH_AUTH_SOCK='" + this.home + "/agent'\n",
+				StandardOpenOption.APPEND);
+		this.host.run(0, "backups setup fake:other");
+	}
+
+	@Test
+	void appendOnlyRepositoryListsEachBackupOnceAndIsTidiedWhenItMay() throws IOException {
+		Path rule = Files.createFile(this.home.resolve("append-only"));
+		assertThat(this.host.run(0, "backups run --try")).contains("is append-only");
+		assertThat(this.host.backups()).containsExactly("shop,complete,worked", "wiki,complete,worked",
+				"cluster,complete,-");
+		Files.delete(rule);
+		assertThat(this.host.run(0, "backups run")).doesNotContain("append-only");
+		assertThat(this.host.resticCalls()).contains("prune");
+		assertThat(this.host.backups()).hasSize(6);
 	}
 
 	private void after(String step, Runnable change) {
