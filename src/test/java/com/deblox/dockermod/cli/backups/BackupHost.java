@@ -33,7 +33,7 @@ final class BackupHost {
 				"test", "RESTIC_CACHE_DIR", home + "/cache"));
 	}
 
-	void connect(FakeCluster cluster) {
+	void connect(FakeBackupCluster cluster) {
 		this.env.put("DOCKERMOD_NODE", cluster.node.url());
 	}
 

@@ -22,9 +22,9 @@ class ClusterRestoreTests {
 
 	private static final Map<String, String> DATA = Map.of("shop", "orders", "wiki", "pages");
 
-	private final FakeCluster lost = new FakeCluster("old");
+	private final FakeBackupCluster lost = new FakeBackupCluster("old");
 
-	private FakeCluster cluster = new FakeCluster("new");
+	private FakeBackupCluster cluster = new FakeBackupCluster("new");
 
 	private BackupHost host;
 
@@ -68,7 +68,7 @@ class ClusterRestoreTests {
 		assertThat(requests).isGreaterThan(10);
 		for (int answered = 0; answered < requests; answered++) {
 			this.cluster.close();
-			this.cluster = new FakeCluster("new");
+			this.cluster = new FakeBackupCluster("new");
 			this.host.connect(this.cluster);
 			AtomicInteger left = new AtomicInteger(answered);
 			this.cluster.isDown = (request) -> left.getAndDecrement() <= 0;

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class NightlyJobTests {
 
-	private final FakeCluster cluster = new FakeCluster("a");
+	private final FakeBackupCluster cluster = new FakeBackupCluster("a");
 
 	@TempDir
 	private Path home;

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A cluster of one host, which remembers what backups and restores do to it. The data of
  * a project is a text in its manifest.
  */
-final class FakeCluster implements AutoCloseable {
+final class FakeBackupCluster implements AutoCloseable {
 
 	final FakeNode node = new FakeNode();
 
@@ -64,7 +64,7 @@ final class FakeCluster implements AutoCloseable {
 
 	private volatile String recoveryTime = "";
 
-	FakeCluster(String host) {
+	FakeBackupCluster(String host) {
 		this.host = host;
 		serveObjects();
 		serveRecords();
@@ -193,6 +193,7 @@ final class FakeCluster implements AutoCloseable {
 
 	}
 
+	/** The body of an error. */
 	record Refusal(String error) {
 	}
 
