@@ -29,6 +29,7 @@ class ReleasedRepositoryTests {
 	@Test
 	void tagsOfSnapshotsKeepTheirMeaning() throws IOException {
 		assertThat(Released.samples("restic-snapshot")).isNotEmpty().allSatisfy((sample) -> {
+			sample.pin("written", sample::written);
 			StoredBackup backup = StoredBackup.of(CliJson.read(sample.written()));
 			assertThat(backup.subject()).isEqualTo(new BackupSubject("project", "shop", "@dev", "node1"));
 			assertThat(backup.tried()).isEqualTo(StoredBackup.WORKED);
@@ -49,6 +50,7 @@ class ReleasedRepositoryTests {
 	@Test
 	void planTakesTheLastCompleteBackupOfWhatTheClusterHad() throws IOException {
 		for (Sample sample : Released.samples("cluster-backup")) {
+			sample.pin("written", sample::written);
 			Repository repository = mock();
 			StoredBackup cluster = backup(5, "kind=cluster,name=cluster,result=complete");
 			StoredBackup shop = backup(2, "kind=project,name=shop,result=complete,host=a,size=9");
