@@ -21,9 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class BackupChecksums {
 
-	/** The field of the manifest. Older archives lack it. */
-	public static final String FIELD = "checksums";
-
 	static final String FOLDER = "checksums/";
 
 	/** A list ends with the record that reaches this length. Readers rely on it. */
@@ -76,9 +73,8 @@ public final class BackupChecksums {
 	public byte[] end(ObjectNode manifest) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		out.writeBytes(file(FOLDER + (this.lists + 1), takeList()));
-		manifest.set(FIELD, sum(manifest));
-		out.writeBytes(
-				file(BackupTrailer.MANIFEST, (manifest.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8)));
+		manifest.set(BackupManifest.CHECKSUMS, sum(manifest));
+		out.writeBytes(file(BackupManifest.FILE, (manifest.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8)));
 		out.writeBytes(new byte[TarHeaders.END]);
 		return out.toByteArray();
 	}
@@ -100,9 +96,10 @@ public final class BackupChecksums {
 		return bytes;
 	}
 
-	/** Returns the value of {@link #FIELD}. Call it once, after the last list. */
+	/** Returns the manifest's checksum. Call it once, after the last list. */
 	ObjectNode sum(ObjectNode manifest) {
-		this.total.update(manifest.deepCopy().without(FIELD).toString().getBytes(StandardCharsets.UTF_8));
+		this.total
+			.update(manifest.deepCopy().without(BackupManifest.CHECKSUMS).toString().getBytes(StandardCharsets.UTF_8));
 		return manifest.objectNode()
 			.put("algorithm", "crc32c")
 			.put("files", this.files)

@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -82,8 +83,9 @@ public record BackupManifest(ObjectNode json) {
 	/** Refuses an upload that this version could misread. */
 	public void checkFormat() {
 		if (!hasKnownFormat() || !this.json.path("volumes").isArray()) {
-			throw BadRequests.badRequest("The manifest.json of the archive does not have the format " + PLAIN + " to "
-					+ WITH_FILES_BESIDE_DUMPS + ": restore it with the version of DockerMod that made it");
+			throw new EngineException(ErrorCode.BAD_REQUEST, null,
+					"The manifest.json of the archive does not have the format " + PLAIN + " to "
+							+ WITH_FILES_BESIDE_DUMPS + ": restore it with the version of DockerMod that made it");
 		}
 	}
 
@@ -351,8 +353,8 @@ public record BackupManifest(ObjectNode json) {
 		}
 		catch (JacksonException ex) {
 			// Hide the parser's message, because it could quote secrets.
-			throw BadRequests
-				.badRequest("The manifest.json describes its project in an unknown form: send a backup of DockerMod");
+			throw new EngineException(ErrorCode.BAD_REQUEST, null,
+					"The manifest.json describes its project in an unknown form: send a backup of DockerMod");
 		}
 	}
 

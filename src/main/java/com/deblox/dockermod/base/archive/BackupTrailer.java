@@ -7,14 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,55 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BackupTrailer {
 
 	/**
-	 * The format of an archive with the blobs of snapshots, without which an older node
-	 * would start the project.
-	 */
-	public static final int WITH_SNAPSHOTS = 2;
-
-	/**
-	 * The format of an archive with dumps, in place of which an older node would start an
-	 * empty database. It can have snapshots, too.
-	 */
-	public static final int WITH_DUMPS = 3;
-
-	/**
-	 * The format of an archive with a database's settings, which an older node would
-	 * drop, or with files over which it would load a dump without a word.
-	 */
-	public static final int WITH_FILES_BESIDE_DUMPS = 4;
-
-	/** The field of a manifest that describes the dumps. */
-	public static final String DUMPS = "dumps";
-
-	/**
-	 * The field of the manifest that says which services ran with other settings than the
-	 * compose files have.
-	 */
-	public static final String DRIFT = "drift";
-
-	/**
-	 * The field of the manifest with the named volumes that a project mounts, and does
-	 * not create.
-	 */
-	public static final String EXTERNAL = "externalVolumes";
-
-	/**
-	 * The field of the manifest with the fixed ports of the host that made its first
-	 * part, as in {@code 80/tcp}.
-	 */
-	public static final String PORTS = "ports";
-
-	/**
 	 * The header of a client that reports whether it has stored an archive. A node that
 	 * does not know a header ignores it, unlike a parameter.
 	 */
 	public static final String CONFIRMS = "X-DockerMod-Confirms";
-
-	/** The name of the last file of a backup. */
-	public static final String MANIFEST = "manifest.json";
-
-	/** The field of a manifest whose host has left out no file on its own. */
-	public static final String ALL_FILES = "allFiles";
 
 	/** In place of a service, leaves all out of a copy that cannot run in isolation. */
 	public static final String SKIP_AS_NEEDED = "*";
@@ -114,30 +66,6 @@ public final class BackupTrailer {
 	 */
 	public static byte[] note(String error) {
 		return (NOTE + DockerFormat.oneLine(error) + "\n").getBytes(StandardCharsets.UTF_8);
-	}
-
-	/**
-	 * Whether the manifest of an archive, or of a host's part, is from the one released
-	 * version that left files out by their names. That is the first with "complete".
-	 */
-	public static boolean mayLackFiles(JsonNode manifest) {
-		return manifest.has("complete") && !manifest.has(ALL_FILES) && !manifest.has(BackupChecksums.FIELD)
-				&& !manifest.path("folders").isEmpty();
-	}
-
-	/**
-	 * Whether a clean value of {@code --leave} names a volume of a manifest, or overlaps
-	 * with one of its folders.
-	 */
-	public static boolean matches(JsonNode manifest, String left) {
-		return manifest.path("volumes")
-			.valueStream()
-			.anyMatch((volume) -> volume.path("Name").asString("").equals(left))
-				|| manifest.path("folders")
-					.valueStream()
-					.map((folder) -> folder.asString(""))
-					.anyMatch((path) -> left.startsWith("/")
-							&& (UnixPaths.isIn(path, List.of(left)) || UnixPaths.isIn(left, List.of(path))));
 	}
 
 	/**
@@ -198,7 +126,7 @@ public final class BackupTrailer {
 		// a volume can contain an archive with a manifest of its own, so the last one
 		// counts
 		int header = (text.length() / BLOCK - 1) * BLOCK;
-		while (header >= 0 && !text.startsWith(MANIFEST + "\0", header)) {
+		while (header >= 0 && !text.startsWith(BackupManifest.FILE + "\0", header)) {
 			header -= BLOCK;
 		}
 		ObjectNode manifest = (!this.isBroken && header >= 0 && text.length() % BLOCK == 0)
@@ -226,12 +154,8 @@ public final class BackupTrailer {
 	private static int beginOfEntry(String text, int header) {
 		int extended = header - 2 * BLOCK;
 		return (extended >= 0 && text.charAt(extended + TYPE) == 'x'
-				&& text.substring(extended, extended + NAME).contains("/" + MANIFEST + "\0")) ? extended : header;
-	}
-
-	public static boolean hasKnownFormat(JsonNode manifest) {
-		return List.of(1, WITH_SNAPSHOTS, WITH_DUMPS, WITH_FILES_BESIDE_DUMPS)
-			.contains(manifest.path("format").asInt(0));
+				&& text.substring(extended, extended + NAME).contains("/" + BackupManifest.FILE + "\0")) ? extended
+						: header;
 	}
 
 	/**

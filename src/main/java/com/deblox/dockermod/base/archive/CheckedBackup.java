@@ -37,7 +37,7 @@ public final class CheckedBackup extends ProducedStream {
 			if (wantsContent(name)) {
 				compare(content);
 			}
-			else if (!name.equals(BackupTrailer.MANIFEST)) {
+			else if (!name.equals(BackupManifest.FILE)) {
 				add(name, checksum);
 			}
 		}
@@ -110,12 +110,12 @@ public final class CheckedBackup extends ProducedStream {
 	private void finish() {
 		ObjectNode last = this.end.parts().manifest();
 		this.manifest = last;
-		this.hasLists |= last != null && last.has(BackupChecksums.FIELD);
+		this.hasLists |= last != null && last.has(BackupManifest.CHECKSUMS);
 		if (this.fault == null && last == null) {
 			this.fault = "it does not end with its manifest";
 		}
 		else if (this.fault == null && last != null
-				&& !this.found.sum(last).toString().equals(last.path(BackupChecksums.FIELD).toString())) {
+				&& !this.found.sum(last).toString().equals(last.path(BackupManifest.CHECKSUMS).toString())) {
 			this.fault = "its files or its manifest do not match the manifest's checksum";
 		}
 	}

@@ -40,9 +40,4 @@ public record VolumeDetails(JsonNode json) implements DockerObject {
 		return this.json.path("Mountpoint").asString("");
 	}
 
-	/** In the manifest of a backup, names the volume whose files this one has. */
-	public String copyOf() {
-		return this.json.path("CopyOf").asString("");
-	}
-
 }

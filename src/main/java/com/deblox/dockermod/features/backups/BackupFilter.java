@@ -6,8 +6,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.archive.BackupTrailer;
-import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
@@ -16,25 +14,23 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.RunOnce;
-import com.deblox.dockermod.core.holds.HoldScope;
-import com.deblox.dockermod.core.holds.HoldScopes;
-import com.deblox.dockermod.core.holds.Holds;
-import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.core.index.ResourceIndex;
-import com.deblox.dockermod.core.placement.PlacementProperties;
-import com.deblox.dockermod.features.compose.FileHosts;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
-import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.backups.plan.RestoreOptions;
+import com.deblox.dockermod.features.backups.restore.ArchiveTransfer;
+import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
+import com.deblox.dockermod.features.backups.restore.RestoreProgress;
+import com.deblox.dockermod.features.backups.restore.RestoreReceiver;
+import com.deblox.dockermod.features.backups.save.BackupMode;
+import com.deblox.dockermod.features.backups.save.BackupPlan;
+import com.deblox.dockermod.features.backups.save.BackupPlanner;
+import com.deblox.dockermod.features.backups.save.BackupSequence;
+import com.deblox.dockermod.features.backups.save.HostBackup;
 import com.deblox.dockermod.features.helpers.DataHost;
-import com.deblox.dockermod.features.helpers.DataHosts;
-import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.Moves;
-import com.deblox.dockermod.features.secrets.SecretStore;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -49,13 +45,26 @@ public final class BackupFilter implements EngineFilter {
 
 	private final RoleRights rights;
 
-	/** The filter gets these lazily, because they need the cluster, which needs it. */
-	private final Supplier<Services> services;
+	private final Supplier<BackupPlanner> planner;
 
-	BackupFilter(NodeName self, RoleRights rights, Supplier<Services> services) {
+	private final Supplier<BackupSequence> sequence;
+
+	private final Supplier<ArchiveTransfer> transfer;
+
+	private final Supplier<RestoreReceiver> receiver;
+
+	/**
+	 * It gets its collaborators lazily, because they need the cluster, which needs it.
+	 */
+	BackupFilter(NodeName self, RoleRights rights, ObjectProvider<BackupPlanner> planner,
+			ObjectProvider<BackupSequence> sequence, ObjectProvider<ArchiveTransfer> transfer,
+			ObjectProvider<RestoreReceiver> receiver) {
 		this.self = self;
 		this.rights = rights;
-		this.services = services;
+		this.planner = SingletonSupplier.of(planner::getObject);
+		this.sequence = SingletonSupplier.of(sequence::getObject);
+		this.transfer = SingletonSupplier.of(transfer::getObject);
+		this.receiver = SingletonSupplier.of(receiver::getObject);
 	}
 
 	@Override
@@ -67,7 +76,9 @@ public final class BackupFilter implements EngineFilter {
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		this.rights.checkAdministration(request.context(), Moves.USE);
 		try {
-			return new NodeEndpoint(this.self).verb("plan-backup", () -> planBackup(request))
+			return new NodeEndpoint(this.self)
+				.verb("plan-backup",
+						() -> this.planner.get().summarize(plan(request), modeOf(request), request.context()))
 				.verb("backup", () -> backup(request))
 				.verb("restore", () -> restore(request))
 				.otherwise(() -> next.execute(request))
@@ -78,44 +89,30 @@ public final class BackupFilter implements EngineFilter {
 		}
 	}
 
-	private BackupPlan.Summary planBackup(EngineRequest request) {
-		Services services = this.services.get();
-		DataHost host = services.self();
-		BackupPlan plan = services.plan(request);
-		List<ContainerDetails> toStop = plan.writers(host).toStop(modeOf(request));
-		List<HoldScope> held = (modeOf(request) == BackupMode.STOP) ? plan.scopes(services.scopes(), toStop)
-				: List.of();
-		services.holds().checkFree(ProjectChange.of(ProjectChange.Kind.BACKUP, request.context(), held));
-		if (!plan.dumps().isEmpty()) {
-			// the database can have only a part of its dump
-			services.holds()
-				.checkFreeOf(ProjectChange.Kind.RESTORE, ProjectChange.of(ProjectChange.Kind.BACKUP, request.context(),
-						plan.scopes(services.scopes(), List.of())));
-		}
-		return plan.summary(host, services.placement()::isShared, services.images(), services.catalog(), toStop, held);
+	private BackupPlan plan(EngineRequest request) {
+		return this.planner.get().plan(orderOf(request), request.flag(BackupMode.DUMPS));
 	}
 
 	private EngineResponse backup(EngineRequest request) {
-		String unpacked = request.path().parameter(UnpackedBackups.VOLUME);
+		String unpacked = request.path().parameter(RestoreOptions.UNPACKED);
 		if (unpacked != null) {
-			return this.services.get().unpacked().send(unpacked);
+			return this.transfer.get().send(unpacked);
 		}
-		BackupPlan plan = this.services.get().plan(request);
+		BackupPlan plan = plan(request);
 		// a node that asks for dumps has checked this itself
-		if (plan.mounts().isEmpty() && !request.flag(BackupTrailer.DUMPS)) {
-			throw HostBackup.isEmpty(plan.selection().order().name(), plan.errors());
+		if (plan.mounts().isEmpty() && !request.flag(BackupMode.DUMPS)) {
+			throw BackupPlan.isEmpty(plan.selection().order().name(), plan.errors());
 		}
-		HostBackup archive = HostBackup.begin(this.services.get(), plan, modeOf(request),
-				request.path().parameter("output"), request.context());
+		HostBackup archive = this.sequence.get()
+			.begin(plan, modeOf(request), request.path().parameter("output"), request.context());
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}
 
 	private EngineResponse restore(EngineRequest request) throws InterruptedException {
-		return RestoreProgress.answer(this.self, request,
-				(progress) -> new HostRestore(this.services.get()).run(
-						Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
-						RestoreSelection.of(request), request.flag(Restores.ANY_NODE), progress, request.context()));
+		return RestoreProgress.answer(this.self, request, (progress) -> this.receiver.get()
+			.run(Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
+					RestoreOptions.of(request), request.flag(RestoreForwarder.ANY_NODE), progress, request.context()));
 	}
 
 	private static MoveOrder orderOf(EngineRequest request) {
@@ -125,25 +122,6 @@ public final class BackupFilter implements EngineFilter {
 
 	private static BackupMode modeOf(EngineRequest request) {
 		return BackupMode.of(request.flag("live"), request.flag("stop"));
-	}
-
-	/** The services that the filter needs. */
-	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
-			ToolContainers toolContainers, Projects projects, ProjectCatalog catalog, ProjectBackups projectBackups,
-			BackupImages images, Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots,
-			SecretStore secrets, BackupProperties properties, RestoreCheck restoreCheck, ExpectedData expected,
-			UnpackedBackups unpacked, FileHosts fileHosts) {
-
-		/** An older node asks for no dumps, because it would not list them all. */
-		BackupPlan plan(EngineRequest request) {
-			return BackupPlan.of(self(), orderOf(request), request.flag(BackupTrailer.DUMPS), this.projects,
-					this.catalog);
-		}
-
-		DataHost self() {
-			return this.hosts.self(RequestContext.ofNode());
-		}
-
 	}
 
 }

@@ -4,22 +4,44 @@ import java.time.Clock;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
-import com.deblox.dockermod.server.security.RoleRights;
-import org.springframework.beans.factory.ObjectProvider;
+import com.deblox.dockermod.features.backups.images.BackupImages;
+import com.deblox.dockermod.features.backups.journal.BackupJournals;
+import com.deblox.dockermod.features.backups.journal.DataSwap;
+import com.deblox.dockermod.features.backups.records.BackupRecord;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.records.BackupSubjects;
+import com.deblox.dockermod.features.backups.restore.ArchiveTransfer;
+import com.deblox.dockermod.features.backups.restore.DataOnlyRestore;
+import com.deblox.dockermod.features.backups.restore.DumpLoader;
+import com.deblox.dockermod.features.backups.restore.FormerManifest;
+import com.deblox.dockermod.features.backups.restore.ProjectAdoption;
+import com.deblox.dockermod.features.backups.restore.ProjectCopies;
+import com.deblox.dockermod.features.backups.restore.RestoreDeployer;
+import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
+import com.deblox.dockermod.features.backups.restore.RestoreReceiver;
+import com.deblox.dockermod.features.backups.restore.RestoreSecrets;
+import com.deblox.dockermod.features.backups.restore.RestoreSurvey;
+import com.deblox.dockermod.features.backups.restore.StartingRestore;
+import com.deblox.dockermod.features.backups.save.BackupPlanner;
+import com.deblox.dockermod.features.backups.save.BackupSequence;
+import com.deblox.dockermod.features.backups.save.Backups;
+import com.deblox.dockermod.features.backups.save.ExpectedData;
+import com.deblox.dockermod.features.backups.save.SavedProjectReader;
+import com.deblox.dockermod.features.backups.settings.BackupProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupProperties.class)
-@Import({ BackupSubjects.class, BackupsController.class, BackupFilter.Services.class, BackupImages.class,
-		BackupJournals.class, Backups.class, ExpectedData.class, RestoreCheck.class, Restores.class,
-		UnpackedBackups.class, DataSwap.Settlement.class, ProjectBackups.class })
+@Import({ BackupsController.class, BackupFilter.class, BackupSubjects.class, BackupJournals.class,
+		DataSwap.Settlement.class, BackupImages.class, Backups.class, BackupPlanner.class, BackupSequence.class,
+		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
+		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,
+		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, FormerManifest.class, DumpLoader.class })
 class BackupsConfiguration {
 
 	@Bean
@@ -31,11 +53,6 @@ class BackupsConfiguration {
 	@Bean
 	BackgroundTask backedUpProjects(BackupRecords records) {
 		return BackgroundTask.of("backed-up-projects", records::followProjects).every(Duration.ofSeconds(5)).start();
-	}
-
-	@Bean
-	BackupFilter backupFilter(NodeName self, RoleRights rights, ObjectProvider<BackupFilter.Services> services) {
-		return new BackupFilter(self, rights, SingletonSupplier.of(services::getObject));
 	}
 
 }

@@ -6,13 +6,20 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.backups.plan.RestoreOptions;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
+import com.deblox.dockermod.features.backups.restore.RestoreProgress;
+import com.deblox.dockermod.features.backups.save.BackupMode;
+import com.deblox.dockermod.features.backups.save.Backups;
+import com.deblox.dockermod.features.backups.save.MergedBackup;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MovesController;
 import com.deblox.dockermod.server.observability.EntryPoint;
@@ -49,13 +56,13 @@ class BackupsController {
 
 	private final Backups backups;
 
-	private final Restores restores;
+	private final RestoreForwarder restores;
 
 	private final BackupRecords records;
 
 	private final Observations observations;
 
-	BackupsController(Backups backups, Restores restores, BackupRecords records, Observations observations) {
+	BackupsController(Backups backups, RestoreForwarder restores, BackupRecords records, Observations observations) {
 		this.records = records;
 		this.restores = restores;
 		this.backups = backups;
@@ -105,8 +112,8 @@ class BackupsController {
 			}
 
 			@Override
-			public void ended(JsonNode manifest) {
-				String errors = String.join(" ", DockerFormat.texts(manifest.path("errors")));
+			public void ended(BackupManifest manifest) {
+				String errors = String.join(" ", manifest.errors());
 				if (!errors.isEmpty() || !isConfirmedLater) {
 					BackupsController.this.records.note(order, errors);
 				}
@@ -160,7 +167,7 @@ class BackupsController {
 
 	/** Restores an upload of any size. The web server limits only its pauses. */
 	@PostMapping("/cluster/backups/restore")
-	void restore(@RequestParam(required = false) @Nullable String node, @ModelAttribute RestoreSelection.Query query,
+	void restore(@RequestParam(required = false) @Nullable String node, @ModelAttribute RestoreOptions.Query query,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		// without the other parameters, because a load command can have a password
 		ObservedRequests.describe(request, (node != null) ? "node=" + node : "");
@@ -169,11 +176,11 @@ class BackupsController {
 		boolean follows = String.valueOf(request.getHeader("Accept")).contains(RestoreProgress.TYPE);
 		AtomicBoolean hasLines = new AtomicBoolean();
 		try {
-			RestoreSelection choice = query.toSelection();
-			if (choice.dryRun()) {
+			RestoreOptions options = query.toSelection();
+			if (options.dryRun()) {
 				ObservedRequests.onlyReads(request);
 			}
-			JsonNode result = this.restores.restore(node, request.getInputStream(), choice, (line) -> {
+			JsonNode result = this.restores.restore(node, request.getInputStream(), options, (line) -> {
 				if (follows) {
 					hasLines.set(true);
 					writeLine(line, response);
@@ -181,7 +188,8 @@ class BackupsController {
 			}, ObservedRequests.context(request));
 			ObservedRequests.describe(request,
 					"node=" + result.path("dockerInstance").asString("") + " volumes=" + join(result.path("volumes"))
-							+ (choice.folders() ? " folders=" + join(result.path("folders")) : "") + choice.describe());
+							+ (options.folders() ? " folders=" + join(result.path("folders")) : "")
+							+ options.describe());
 			result.path("volumes")
 				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
 			if (hasLines.get()) {

@@ -22,6 +22,10 @@ public record MovedFolder(String path, boolean isNew) {
 		return "folders" + this.path;
 	}
 
+	public static List<String> treesOf(Collection<String> paths) {
+		return paths.stream().map((path) -> new MovedFolder(path, false).tree()).toList();
+	}
+
 	/** Returns the path of a folder's tree, or {@code null} for another tree. */
 	public static @Nullable String pathOfTree(String tree) {
 		return tree.startsWith("folders/") ? tree.substring("folders".length()) : null;

@@ -15,7 +15,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.features.backups.BackupRecord;
+import com.deblox.dockermod.features.backups.records.BackupRecord;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;

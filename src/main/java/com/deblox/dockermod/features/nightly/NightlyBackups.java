@@ -22,8 +22,8 @@ import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.placement.HostSuccessors;
-import com.deblox.dockermod.features.backups.BackupRecord;
-import com.deblox.dockermod.features.backups.BackupRecords;
+import com.deblox.dockermod.features.backups.records.BackupRecord;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
 

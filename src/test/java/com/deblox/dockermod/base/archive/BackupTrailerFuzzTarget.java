@@ -43,7 +43,7 @@ class BackupTrailerFuzzTarget extends FuzzTarget {
 		backup.writeBytes(TarHeaders.of(file));
 		backup.writeBytes(Arrays.copyOf(content, content.length + TarHeaders.padding(file)));
 		byte[] data = backup.toByteArray();
-		TarArchiveEntry manifest = TarHeaders.file(BackupTrailer.MANIFEST, MANIFEST.length(), 0, 0, 0, 0);
+		TarArchiveEntry manifest = TarHeaders.file(BackupManifest.FILE, MANIFEST.length(), 0, 0, 0, 0);
 		// as in the archives of hosts, it gets an extended header
 		manifest.setLastAccessTime(manifest.getLastModifiedTime());
 		TarHeaders.archive(manifest, new ByteArrayInputStream(MANIFEST.getBytes(StandardCharsets.UTF_8)))

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.features.backups.settings.BackupProperties;
 import org.springframework.beans.BeanUtils;
 
 import static org.mockito.Mockito.mock;

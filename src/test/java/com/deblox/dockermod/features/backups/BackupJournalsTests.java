@@ -29,6 +29,13 @@ import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
+import com.deblox.dockermod.features.backups.journal.BackupJournals;
+import com.deblox.dockermod.features.backups.plan.RestoreOptions;
+import com.deblox.dockermod.features.backups.restore.ProjectAdoption;
+import com.deblox.dockermod.features.backups.restore.RestoreReceiver;
+import com.deblox.dockermod.features.backups.save.BackupMode;
+import com.deblox.dockermod.features.backups.save.BackupPlan;
+import com.deblox.dockermod.features.backups.save.BackupSequence;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -52,9 +59,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
-/**
- * Interrupts restores and stopping backups at each call to their daemon.
- */
+/** Interrupts restores and stopping backups at each call to their daemon. */
 class BackupJournalsTests {
 
 	private static final Map<String, String> SHOP = Map.of(Labels.PROJECT, "shop");
@@ -96,7 +101,7 @@ class BackupJournalsTests {
 			// the host has restarted
 			host.daemon.containers.values().forEach((one) -> FakeDataDaemon.setRunning(one, false));
 			host.failAt(call, fault);
-			host.node.recover(host.services.journals());
+			host.node.recover(host.beans.get(BackupJournals.class));
 			host.recover();
 			host.assertSettled();
 			host.assertAbsent();
@@ -210,7 +215,7 @@ class BackupJournalsTests {
 					Map.of(Labels.HELPER, "x0123456789abcdef", Labels.STOPPED, "db,web"));
 			host.fault = Fault.REFUSAL;
 			host.fails = (request) -> request.path().segments().contains("stop");
-			host.node.recover(host.services.journals());
+			host.node.recover(host.beans.get(BackupJournals.class));
 			assertThat(host.node.holds.troubled().getFirst().trouble()).startsWith("db may still be stopping");
 			FakeDataDaemon.setRunning(db, false);
 			assertThat(host.running()).containsExactly("web");
@@ -250,19 +255,21 @@ class BackupJournalsTests {
 
 		private TestHolds node = new TestHolds("a");
 
-		private BackupFilter.Services services = start();
+		private BackupBeans beans = start();
 
-		private BackupFilter.Services start() {
+		private BackupBeans start() {
 			DataHosts hosts = mock();
 			given(hosts.nodes()).willReturn(this.node.scopes.nodes());
 			given(hosts.self(any())).willAnswer((call) -> new DataHost(FakeDataDaemon.NODE,
 					new EngineClient(this::call, call.getArgument(0), (time) -> {
 					}), () -> {
 					}));
-			ToolContainers tools = new ToolContainers(() -> this.services.self());
-			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), mock(), mock(), mock(),
-					this.node.holds, this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(),
-					mock(), new BackupProperties(null, Duration.ofHours(1)), mock(), mock(), mock(), mock());
+			ToolContainers tools = new ToolContainers(this::self);
+			return new BackupBeans(hosts, tools, this.node.holds, this.node.scopes, mock(ProjectAdoption.class));
+		}
+
+		private DataHost self() {
+			return this.beans.get(DataHosts.class).self(RequestContext.ofNode());
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {
@@ -307,9 +314,9 @@ class BackupJournalsTests {
 				.of(TarHeaders.archive(TarHeaders.file("manifest.json", manifest.length, 0, 0, 0, 0),
 						new ByteArrayInputStream(manifest))::readAllBytes)
 				.get());
-			JsonNode result = new HostRestore(this.services).run(tar,
-					new RestoreSelection(true, List.of(), false, null, List.of()), false, (line) -> {
-					}, RequestContext.ofNode());
+			JsonNode result = this.beans.get(RestoreReceiver.class)
+				.run(tar, new RestoreOptions(true, List.of(), false, null, List.of()), false, (line) -> {
+				}, RequestContext.ofNode());
 			assertThat(this.hasFailed || result.path("complete").asBoolean()).as(result.toString()).isTrue();
 		}
 
@@ -322,15 +329,15 @@ class BackupJournalsTests {
 
 		BackupPlan runShop() {
 			List.of("db", "web").forEach((name) -> this.daemon.run(name, "data", SHOP));
-			MoveSelection selection = MoveSelection.ofBackup(this.services.self(),
+			MoveSelection selection = MoveSelection.ofBackup(self(),
 					new MoveOrder("project", "shop", null, null, null, List.of(), false));
 			return new BackupPlan(selection, List.of(), FolderSelector.ofBackup(selection, null), DiskSurvey.EMPTY,
 					List.of(), List.of(), List.of(), List.of());
 		}
 
 		byte[] backUp(BackupPlan plan) {
-			try (InputStream archive = HostBackup.begin(this.services, plan, BackupMode.STOP, null,
-					RequestContext.ofNode())) {
+			try (InputStream archive = this.beans.get(BackupSequence.class)
+				.begin(plan, BackupMode.STOP, null, RequestContext.ofNode())) {
 				assertHeld("backup");
 				return archive.readAllBytes();
 			}
@@ -345,13 +352,13 @@ class BackupJournalsTests {
 				close();
 				this.isDead = false;
 				this.node = this.node.start("a");
-				this.services = start();
+				this.beans = start();
 			}
 		}
 
 		void recover() {
 			repair();
-			this.node.recover(this.services.journals());
+			this.node.recover(this.beans.get(BackupJournals.class));
 		}
 
 		List<String> running() {
@@ -371,7 +378,7 @@ class BackupJournalsTests {
 
 		void assertSettled() {
 			assertThat(this.node.all()).isEmpty();
-			this.services.toolContainers().engineUp(mock());
+			this.beans.get(ToolContainers.class).engineUp(mock());
 			await().pollInterval(Duration.ofMillis(1))
 				.until(() -> this.daemon.containers.keySet().stream().noneMatch(Provenance::isReserved));
 		}
@@ -384,7 +391,7 @@ class BackupJournalsTests {
 
 		@Override
 		public void close() {
-			this.services.toolContainers().close();
+			this.beans.get(ToolContainers.class).close();
 		}
 
 	}

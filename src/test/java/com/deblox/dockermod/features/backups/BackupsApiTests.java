@@ -15,6 +15,9 @@ import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.backups.plan.RestoreOptions;
+import com.deblox.dockermod.features.backups.restore.RestoreProgress;
+import com.deblox.dockermod.features.backups.save.BackupMode;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.frontends.api.AuditedApi;
 import org.junit.jupiter.api.Test;
@@ -70,7 +73,7 @@ class BackupsApiTests extends AuditedApi {
 	@Test
 	void restoreTakesMoreThanEveryLimitOfBodies() {
 		given(this.restores.restore(eq("node2"), any(),
-				eq(new RestoreSelection(false, List.of(), false, null, List.of())), any(), any()))
+				eq(new RestoreOptions(false, List.of(), false, null, List.of())), any(), any()))
 			.willAnswer((call) -> {
 				long size = call.<InputStream>getArgument(1).transferTo(OutputStream.nullOutputStream());
 				return JsonMapper.shared()

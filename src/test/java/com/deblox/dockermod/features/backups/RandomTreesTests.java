@@ -10,16 +10,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.backups.save.MergedBackup;
 import com.deblox.dockermod.features.helpers.OddFiles;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -59,7 +60,7 @@ class RandomTreesTests {
 		try (InputStream part = Files.newInputStream(this.folder.resolve("part.tar"));
 				InputStream merged = new MergedBackup(
 						List.of(() -> new EngineResponse(new NodeName("a"), 200, Map.of(), part, () -> {
-						})), null, JsonNodeFactory.instance.objectNode(), List.of(), (failure) -> {
+						})), null, BackupManifest.empty(), List.of(), (failure) -> {
 						}, null)) {
 			CheckedBackup checked = new CheckedBackup(merged);
 			Files.copy(checked, this.folder.resolve("backup.tar"));

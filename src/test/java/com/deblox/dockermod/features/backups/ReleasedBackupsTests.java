@@ -10,12 +10,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
-import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.backups.images.ImageFiles;
+import com.deblox.dockermod.features.backups.journal.DataSwap;
+import com.deblox.dockermod.features.backups.journal.RestoreJournal;
+import com.deblox.dockermod.features.backups.plan.DataMount;
+import com.deblox.dockermod.features.backups.plan.RestoreRequest;
+import com.deblox.dockermod.features.backups.records.BackupRecord;
+import com.deblox.dockermod.features.backups.save.BackupPlan;
+import com.deblox.dockermod.features.backups.unpacked.UnpackedArchive;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -48,7 +55,7 @@ class ReleasedBackupsTests {
 			HelperContainer helper = mock();
 			InputStream upload = InputStream.nullInputStream();
 			when(helper.feed(any(), eq(List.of()), eq("restore"))).thenReturn(printed);
-			ObjectNode manifest = (ObjectNode) HostRestore.unpack(helper, upload, false);
+			ObjectNode manifest = new UnpackedArchive(helper).unpack(upload, false).json();
 			assertThat(folder.resolve(HostVolumes.tree("shop_data")).resolve("table")).hasContent("rows");
 
 			MoveSelection selection = new MoveSelection(
@@ -57,7 +64,8 @@ class ReleasedBackupsTests {
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
 			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection, null),
 					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of())
-				.manifest(new NodeName("node1"));
+				.manifest(new NodeName("node1"))
+				.json();
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());
 			Files.createDirectories(folder.resolve(bound.tree()));
@@ -72,22 +80,21 @@ class ReleasedBackupsTests {
 	@Test
 	void backupOfAProjectOpensWithItsDumpSettingsAndImage(@TempDir Path root) throws Exception {
 		for (Path backup : Released.files("project-backup.tar.gz")) {
-			JsonNode manifest;
+			BackupManifest manifest;
 			try (InputStream archive = new GZIPInputStream(Files.newInputStream(backup))) {
-				manifest = Objects.requireNonNull(new CheckedBackup(archive).readManifest());
+				manifest = new BackupManifest(Objects.requireNonNull(new CheckedBackup(archive).readManifest()));
 			}
-			assertThat(BackupTrailer.hasKnownFormat(manifest)).isTrue();
-			ProjectRestore saved = ProjectRestore.of(manifest, mock(), mock());
+			assertThat(manifest.hasKnownFormat()).isTrue();
+			RestoreRequest saved = RestoreRequest.of(manifest, mock(), new NodeName("node1"));
 			assertThat(saved.project()).isEqualTo(
 					new SavedProject("shop", "ann", new ProjectLayout("/srv/shop", List.of("compose.yaml"), List.of()),
 							Map.of("compose.yaml", "the-text")));
-			assertThat(DataMount.allOf(manifest)).containsExactly(
+			assertThat(saved.mounts()).containsExactly(
 					new DataMount("node1", "shop-db-1", "db", "/data", "shop_data", HostVolumes.tree("shop_data")));
-			assertThat(DockerFormat.texts(manifest.path(ProjectRestore.SECRET_VERSIONS)))
-				.containsExactly("the-version");
+			assertThat(manifest.secretVersions()).containsExactly("the-version");
 			String image = saved.containers().getFirst().imageId();
-			assertThat(DockerFormat.texts(manifest.path(ImageFiles.FIELD))).containsExactly(image);
-			SavedDump dump = DumpRestore.of(manifest).getFirst();
+			assertThat(manifest.images()).containsExactly(image);
+			SavedDump dump = saved.dumps().getFirst();
 			assertThat(dump)
 				.isEqualTo(new SavedDump("shop-db-1", "psql", List.of("volumes/shop_data/18"), List.of(), "/data/18"));
 

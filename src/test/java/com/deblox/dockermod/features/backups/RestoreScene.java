@@ -26,6 +26,9 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.features.backups.images.BackupImages;
+import com.deblox.dockermod.features.backups.plan.RestoreOptions;
+import com.deblox.dockermod.features.backups.restore.RestoreReceiver;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -94,14 +97,14 @@ final class RestoreScene {
 	/** Returns what the restore would write and report, or its refusal. */
 	List<String> restore() {
 		boolean starts = has("--start") || has("--replace") || has("--as=try");
-		RestoreSelection options = new RestoreSelection(has("--folders"), values("--leave="), starts,
+		RestoreOptions options = new RestoreOptions(has("--folders"), values("--leave="), starts,
 				has("--as=try") ? "try" : null, List.of(), has("--replace"), values("--service="), Map.of(),
 				!starts || has("--dry-run"), null);
 		try (MockedStatic<HelperContainer> _ = mockStatic(HelperContainer.class,
 				(call) -> call.getMethod().getName().equals("start") ? mock(HelperContainer.class, this::answerAsHelper)
 						: false);
 				MockedStatic<DiskSurvey> _ = mockStatic(DiskSurvey.class, this::survey)) {
-			JsonNode report = this.beans.get(HostRestore.class)
+			JsonNode report = this.beans.get(RestoreReceiver.class)
 				.run(InputStream.nullInputStream(), options, false, (line) -> {
 				}, RequestContext.ofNode());
 			if (options.dryRun()) {

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.Provenance;
@@ -27,6 +28,10 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.features.backups.journal.DataSwap;
+import com.deblox.dockermod.features.backups.journal.HostSwap;
+import com.deblox.dockermod.features.backups.plan.HostPart;
+import com.deblox.dockermod.features.backups.unpacked.UnpackedArchive;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -189,10 +194,10 @@ public final class ShopData {
 			this.removeDatabase = removeDatabase;
 			RequestId request = RequestId.random();
 			this.swap = new DataSwap(request.spanId(), request.value(), "shop", "", false,
-					List.of(new DataSwap.Part("a", Map.of(DATABASE, DATABASE),
+					List.of(new HostPart("a", Map.of(DATABASE, DATABASE),
 							FILES.stream().collect(Collectors.toMap(Function.identity(), UnixPaths::parent)),
 							existing(FILES, DATABASE), List.of()),
-							new DataSwap.Part("b", Map.of(MEDIA, MEDIA), Map.of(UPLOADS, UPLOADS),
+							new HostPart("b", Map.of(MEDIA, MEDIA), Map.of(UPLOADS, UPLOADS),
 									existing(List.of(UPLOADS), MEDIA), List.of())));
 			this.parts = this.swap.on(ShopData.this.hosts);
 		}
@@ -225,7 +230,7 @@ public final class ShopData {
 
 		@Override
 		public void stage() {
-			this.staged = this.parts.stream().map((part) -> part.stage(this.unpacked)).toList();
+			this.staged = this.parts.stream().map((part) -> part.stage(new UnpackedArchive(this.unpacked))).toList();
 		}
 
 		@Override
@@ -234,7 +239,7 @@ public final class ShopData {
 				.collect(Collectors.toMap(Function.identity(), (name) -> new VolumeDetails(
 						JsonNodeFactory.instance.objectNode().put("Name", name).put("Driver", "local"))));
 			for (int i = 0; i < this.parts.size(); i++) {
-				this.parts.get(i).write(this.staged.get(i), specs, HOME, JsonNodeFactory.instance.objectNode());
+				this.parts.get(i).write(this.staged.get(i), specs, HOME, BackupManifest.empty());
 			}
 		}
 

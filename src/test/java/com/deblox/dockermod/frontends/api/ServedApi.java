@@ -34,9 +34,9 @@ import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.core.tokens.TokenFixtures;
 import com.deblox.dockermod.features.audit.AuditFixtures;
 import com.deblox.dockermod.features.audit.ClusterAudit;
-import com.deblox.dockermod.features.backups.BackupRecords;
-import com.deblox.dockermod.features.backups.Backups;
-import com.deblox.dockermod.features.backups.Restores;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
+import com.deblox.dockermod.features.backups.save.Backups;
 import com.deblox.dockermod.features.deploys.ComposeFixtures;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -122,7 +122,7 @@ public abstract class ServedApi {
 	public Backups backups;
 
 	@MockitoBean
-	public Restores restores;
+	public RestoreForwarder restores;
 
 	@MockitoBean
 	public BackupRecords backupRecords;

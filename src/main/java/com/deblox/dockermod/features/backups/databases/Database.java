@@ -1,0 +1,118 @@
+package com.deblox.dockermod.features.backups.databases;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.springframework.core.io.ClassPathResource;
+
+/**
+ * The database that the label {@value Labels#BACKUP} names, as in {@code postgres} or
+ * {@code sqlite:/data/app.db}.
+ *
+ * @param paths a server's data directory, or SQLite's files
+ */
+public record Database(Kind kind, List<String> paths) {
+
+	public static Optional<Database> of(ContainerDetails container, DataHost host) {
+		String label = BackupLabels.read(Labels.BACKUP, container, host);
+		return label.isEmpty() ? Optional.empty() : Optional.of(parse(label, container));
+	}
+
+	/** Returns one of a dump's labels, or else what {@value Labels#BACKUP} stands for. */
+	public static String commandOf(String label, ContainerDetails container, DataHost host) {
+		String own = BackupLabels.read(label, container, host);
+		return own.isEmpty() ? of(container, host).map((database) -> database.expand(label)).orElse("") : own;
+	}
+
+	static Database parse(String label, ContainerDetails container) {
+		String[] parts = label.split(":", 2);
+		String wrong = "The label " + Labels.BACKUP + " of " + container.name() + " is \"" + BadRequests.shown(label)
+				+ "\"";
+		Kind kind = Stream.of(Kind.values())
+			.filter((one) -> one.word().equals(parts[0]))
+			.findFirst()
+			.orElseThrow(() -> DataHost.refusal(wrong + ": write postgres, mariadb, mysql or sqlite:PATH"));
+		List<String> paths = (parts.length > 1) ? DatabasePaths.split(parts[1]) : switch (kind) {
+			case POSTGRES -> DatabasePaths.variable(container.config(), DatabasePaths.PGDATA).toList();
+			case MARIADB, MYSQL -> List.of("/var/lib/mysql");
+			case SQLITE -> List.of();
+		};
+		if (paths.isEmpty() || (paths.size() > 1 && kind != Kind.SQLITE)) {
+			throw DataHost
+				.refusal(wrong + ": name the database's path in the container, as in " + kind.word() + ":/data/db");
+		}
+		for (String path : paths) {
+			// SQLite's journals lie beside its file
+			String folder = (kind == Kind.SQLITE) ? UnixPaths.parent(path) : path;
+			Optional<MountPoint> mount = DatabasePaths.mountOf(container, folder);
+			if (mount.isEmpty() || !mount.equals(DatabasePaths.mountOf(container, path))) {
+				throw DataHost.refusal(wrong + ", but " + BadRequests.shown(path)
+						+ " lies in no writable volume or folder: mount one, or name the right path after "
+						+ kind.word() + ":");
+			}
+		}
+		return new Database(kind, paths);
+	}
+
+	/** Returns the line that prints a server's files or dump in its container. */
+	String saveCommand() {
+		return "set -- " + DumpCommands.quote(this.paths.getFirst()) + "\n" + switch (this.kind) {
+			case POSTGRES -> script("server", "postgres");
+			case MARIADB -> script("server", "root-password", "mariadb");
+			case MYSQL -> script("server", "root-password", "mysql-dump");
+			case SQLITE -> throw new IllegalStateException("A helper copies SQLite's files");
+		};
+	}
+
+	/** Whether the archive gets a dump, and not the database's files. */
+	boolean isDumped() {
+		return this.kind == Kind.MYSQL;
+	}
+
+	/** Returns the value of a dump's label for which the word stands. */
+	String expand(String label) {
+		return !isDumped() ? "" : switch (label) {
+			case Labels.DUMP -> saveCommand();
+			case Labels.LOAD -> script("root-password", "mysql-load");
+			default -> this.paths.getFirst();
+		};
+	}
+
+	/** Drops the comments, because Docker's events show the whole command. */
+	private static String script(String... names) {
+		StringBuilder script = new StringBuilder();
+		for (String name : names) {
+			try {
+				script.append(
+						new ClassPathResource("databases/" + name + ".sh").getContentAsString(StandardCharsets.UTF_8));
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+		}
+		return script.toString().replaceAll("(?m)^(#.*)?\n", "").strip();
+	}
+
+	/** The words of the label. */
+	enum Kind {
+
+		POSTGRES, MARIADB, MYSQL, SQLITE;
+
+		String word() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+}

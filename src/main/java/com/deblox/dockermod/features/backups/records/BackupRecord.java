@@ -1,0 +1,101 @@
+package com.deblox.dockermod.features.backups.records;
+
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the last backups of a subject have ended. Its JSON is a stored format.
+ *
+ * @param changed the end of the last backup, in milliseconds since 1970
+ * @param completed the end of the last complete one, or 0 if there was none
+ * @param error why the last backup is not complete, or an empty string
+ * @param daemon the id of a daemon that has containers of the project, or {@code null}
+ * after their removal
+ * @param nightly only in the record of {@link BackupSubject#CLUSTER}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
+		@Nullable Restore restore, @Nullable Nightly nightly) implements DurableMap.Value {
+
+	private static final int LONGEST_TEXT = 1000;
+
+	/** Adds only a millisecond, so that the record of a later backup wins. */
+	BackupRecord on(@Nullable String daemon) {
+		return new BackupRecord(this.subject, this.changed + 1, this.completed, this.error, daemon, this.restore,
+				this.nightly);
+	}
+
+	/** Keeps the time of the last night. */
+	public BackupRecord with(Nightly nightly) {
+		return new BackupRecord(this.subject, this.changed + 1, this.completed, this.error, this.daemon, this.restore,
+				nightly);
+	}
+
+	@Override
+	public String key() {
+		return this.subject.key();
+	}
+
+	/** Returns the record after a further backup. */
+	public BackupRecord ended(long now, String error, @Nullable String daemon) {
+		long time = Math.max(now, this.changed + 1);
+		return new BackupRecord(this.subject, time, error.isEmpty() ? time : this.completed, shortened(error), daemon,
+				this.restore, this.nightly);
+	}
+
+	/** Returns the record after a restore. It keeps the time of a failed backup. */
+	public BackupRecord restored(long now, boolean worked, String error, String untried) {
+		return new BackupRecord(this.subject, Math.max(this.error.isEmpty() ? now : 0, this.changed + 1),
+				this.completed, this.error, this.daemon,
+				new Restore(now, worked ? now : (this.restore != null) ? this.restore.worked() : 0, shortened(error),
+						shortened(untried)),
+				this.nightly);
+	}
+
+	private static String shortened(String text) {
+		return text.substring(0, Math.min(text.length(), LONGEST_TEXT));
+	}
+
+	/**
+	 * The last restore from the repository, for real or as a try.
+	 *
+	 * @param worked the end of the last one that has worked, or 0
+	 * @param error why it has failed, or an empty string
+	 * @param untried what it has left out and why, or an empty string
+	 */
+	public record Restore(long ended, long worked, String error, String untried) {
+	}
+
+	/**
+	 * The nightly backup.
+	 *
+	 * @param cluster a random id, which marks the snapshots of this cluster
+	 * @param expected whether a night without a backup is a problem
+	 * @param copies the copies of tries that are not removed yet
+	 * @param successors the node that has taken the place of each host in a restore of
+	 * the cluster
+	 * @param recovery the last restore of the cluster
+	 */
+	public record Nightly(String cluster, boolean expected, List<Copy> copies, Map<String, String> successors,
+			@Nullable Recovery recovery) {
+	}
+
+	/**
+	 * A restore of the cluster.
+	 *
+	 * @param at the time up to which it takes the backups
+	 * @param awaited what it has yet to bring back
+	 */
+	public record Recovery(String at, List<BackupSubject> awaited) {
+	}
+
+	/** The project as which a job tries one backup. */
+	public record Copy(String name, String owner, String node) {
+	}
+
+}

@@ -1,0 +1,252 @@
+package com.deblox.dockermod.features.backups.records;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.docker.DaemonInfo;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers on all nodes how the last backup of each subject has ended, and finds the
+ * backups that are missing. Thread-safe.
+ */
+public final class BackupRecords implements LastBackups, ProblemSource {
+
+	private static final Logger logger = LoggerFactory.getLogger(BackupRecords.class);
+
+	/**
+	 * A failed try ends as a problem when backups have gone on without tries for this
+	 * time.
+	 */
+	private static final Duration TRIES_ENDED = Duration.ofDays(2);
+
+	/** For this time, the record of a subject that is gone waits for its restore. */
+	private static final Duration KEPT = Duration.ofDays(90);
+
+	private final DurableMap<BackupRecord> map;
+
+	private final BackupSubjects subjects;
+
+	private final @Nullable Duration maxAge;
+
+	private final Clock clock;
+
+	private final Instant began;
+
+	public BackupRecords(DurableMap<BackupRecord> map, BackupSubjects subjects, @Nullable Duration maxAge,
+			Clock clock) {
+		this.map = map;
+		this.subjects = subjects;
+		this.maxAge = maxAge;
+		this.clock = clock;
+		this.began = clock.instant();
+		map.expire((last) -> last.nightly() == null && last.changed() < clock.millis() - KEPT.toMillis()
+				&& subjects.find(last.subject()).isEmpty());
+	}
+
+	/**
+	 * Records the end of a backup. It does not throw, because the archive matters more.
+	 * @param error why it is not complete, or an empty string
+	 */
+	public synchronized void note(MoveOrder order, String error) {
+		try {
+			BackupSubjects.Found found = this.subjects.find(order);
+			if (found != null) {
+				change(found.subject(),
+						(last) -> last.ended(this.clock.millis(), error, this.subjects.daemonOf(found.subject())));
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.warn("The other nodes may not know of the backup of {}: {}", order.name(), ex.toString());
+		}
+	}
+
+	/** Returns the record of a subject, which is blank if nothing is known. */
+	public BackupRecord get(BackupSubject subject) {
+		BackupRecord last = this.map.copy().get(subject.key());
+		return (last != null) ? last : new BackupRecord(subject, 0, 0, "", null, null, null);
+	}
+
+	public synchronized void change(BackupSubject subject, UnaryOperator<BackupRecord> change) {
+		this.map.put(change.apply(get(subject)));
+	}
+
+	/** Returns the copies of nightly tries that are not removed yet. */
+	public List<BackupRecord.Copy> copies() {
+		BackupRecord.Nightly nightly = get(BackupSubject.CLUSTER).nightly();
+		return (nightly != null) ? nightly.copies() : List.of();
+	}
+
+	/** Whether it is such a copy. No label marks that of a user. */
+	public boolean isCopy(BackupSubject subject) {
+		return subject.kind().equals(MoveOrder.PROJECT) && copies().stream()
+			.anyMatch((copy) -> copy.name().equals(subject.name()) && copy.owner().equals(subject.owner()));
+	}
+
+	/** Returns the subjects of which a restore has worked in this cluster. */
+	public List<BackupSubject> restored() {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> last.restore() != null && last.restore().worked() > 0)
+			.map(BackupRecord::subject)
+			.toList();
+	}
+
+	/**
+	 * Notes which projects have come to this host, or were removed from it. After the
+	 * loss of a host, nothing else could tell a removed project from a lost one.
+	 */
+	public synchronized void followProjects() {
+		Node self = this.subjects.self();
+		DaemonInfo own = self.engine();
+		if (own == null || !self.isTracked() || !self.registered()) {
+			return;
+		}
+		for (BackupRecord last : List.copyOf(this.map.copy().all().values())) {
+			String now = this.subjects.daemonOf(last.subject());
+			if (!Objects.equals(now, last.daemon()) && own.id().equals((now != null) ? now : last.daemon())) {
+				this.map.put(last.on(now));
+			}
+		}
+	}
+
+	/**
+	 * Returns an error for each project that has had backups, and was lost with its
+	 * hosts.
+	 */
+	public List<String> findLost() {
+		return lost()
+			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and "
+					+ describe(last.subject(), last) + ": restore it, or give it up with 'dockermod backup --forget "
+					+ last.subject().name()
+					+ (last.subject().owner().isEmpty() ? "" : " --owner " + last.subject().owner()) + "'")
+			.sorted()
+			.toList();
+	}
+
+	/**
+	 * Stops missing a lost project. Without an owner, it is one of the administrators.
+	 */
+	public synchronized void forget(MoveOrder order) {
+		List<BackupRecord> named = lost()
+			.filter((last) -> last.subject().name().equals(order.name())
+					&& last.subject().owner().equals(Objects.toString(order.owner(), "")))
+			.toList();
+		if (named.isEmpty()) {
+			throw new EngineException(ErrorCode.NOT_FOUND, null, "No lost project has the name " + order.name()
+					+ ": 'dockermod backup --all --dry-run -o .' names those that it misses");
+		}
+		named.forEach((last) -> this.map.put(last.on(null)));
+	}
+
+	private Stream<BackupRecord> lost() {
+		List<Node> nodes = this.subjects.registeredNodes();
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> last.daemon() != null && this.subjects.daemonOf(last.subject()) == null && nodes.stream()
+				.noneMatch((node) -> node.engine() == null || node.engine().id().equals(last.daemon())));
+	}
+
+	@Override
+	public @Nullable Last of(ProjectId project) {
+		return Stream.of(project.node(), "")
+			.map((from) -> new BackupSubject(MoveOrder.PROJECT, project.name(), project.owner(), from))
+			.flatMap((subject) -> Stream.ofNullable(this.map.copy().get(subject.key())))
+			.max(Comparator.comparingLong(BackupRecord::changed))
+			.map((last) -> new Last((last.completed() > 0) ? Instant.ofEpochMilli(last.completed()).toString() : null,
+					last.error().isEmpty() ? null : Instant.ofEpochMilli(last.changed()).toString(),
+					last.error().isEmpty() ? null : last.error(),
+					(last.restore() != null) ? show(last.restore()) : null))
+			.orElse(null);
+	}
+
+	private static LastRestore show(BackupRecord.Restore last) {
+		return new LastRestore((last.worked() > 0) ? Instant.ofEpochMilli(last.worked()).toString() : null,
+				last.error().isEmpty() ? null : Instant.ofEpochMilli(last.ended()).toString(),
+				last.error().isEmpty() ? null : last.error(), last.untried().isEmpty() ? null : last.untried());
+	}
+
+	/** Returns the backups that have failed or are too old, from memory. */
+	@Override
+	public List<Problem> problems() {
+		Map<BackupSubject, Problem> missing = new HashMap<>();
+		this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> !last.error().isEmpty())
+			.forEach((last) -> this.subjects.find(last.subject())
+				.ifPresent((found) -> missing.put(last.subject(),
+						Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
+								last.subject().owner(), Instant.ofEpochMilli(last.changed()),
+								describe(last.subject(), last) + ": fix the error, and repeat 'dockermod backup'",
+								last.error()))));
+		Duration maxAge = this.maxAge;
+		if (maxAge != null) {
+			for (BackupSubjects.Found project : this.subjects.projects()) {
+				BackupRecord last = this.map.copy().get(project.subject().key());
+				Instant due = (last != null && last.completed() > 0)
+						? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
+				if (!due.isAfter(this.clock.instant()) && project.hasData() && !isCopy(project.subject())) {
+					missing.putIfAbsent(project.subject(), Problem.of(Problem.Kind.BACKUP_OVERDUE, project.home(),
+							project.subject().title(), project.subject().owner(), due,
+							describe(project.subject(), last) + ": check the job that runs 'dockermod backup'", ""));
+				}
+			}
+		}
+		return Stream
+			.concat(missing.values().stream(), this.map.copy().all().values().stream().flatMap(this::failedRestore))
+			.toList();
+	}
+
+	private Stream<Problem> failedRestore(BackupRecord last) {
+		BackupRecord.Restore restore = last.restore();
+		if (restore == null || restore.error().isEmpty()
+				|| restore.ended() + TRIES_ENDED.toMillis() < last.completed()) {
+			return Stream.empty();
+		}
+		BackupSubject subject = last.subject();
+		// the job names the host of a volume or a container even if no other has that
+		// name
+		return this.subjects.find(subject)
+			.or(() -> this.subjects.find(new BackupSubject(subject.kind(), subject.name(), subject.owner(), ""))
+				.filter((found) -> found.containers().isEmpty() && found.isOnlyOn(subject.from())))
+			.stream()
+			.map((found) -> Problem.of(Problem.Kind.RESTORE_FAILED, found.home(), last.subject().title(),
+					last.subject().owner(), Instant.ofEpochMilli(restore.ended()),
+					"the try of its last backup has failed: fix the error, and repeat 'dockermod backups run --try'",
+					restore.error()));
+	}
+
+	private static String describe(BackupSubject subject, @Nullable BackupRecord last) {
+		return (last == null || last.completed() == 0) ? subject.title() + " has no complete backup"
+				: "the last complete backup of " + subject.title() + " is from "
+						+ Instant.ofEpochMilli(last.completed()).truncatedTo(ChronoUnit.MINUTES);
+	}
+
+}

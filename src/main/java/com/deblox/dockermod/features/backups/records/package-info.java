@@ -1,0 +1,10 @@
+/**
+ * Finds what the cluster has to back up, and remembers on all nodes how each backup has
+ * ended.
+ */
+@NamedInterface("records")
+@NullMarked
+package com.deblox.dockermod.features.backups.records;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

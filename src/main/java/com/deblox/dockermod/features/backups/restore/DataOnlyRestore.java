@@ -1,0 +1,78 @@
+package com.deblox.dockermod.features.backups.restore;
+
+import java.util.List;
+import java.util.Optional;
+
+import com.deblox.dockermod.base.archive.SavedVolume;
+import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.features.backups.journal.BackupJournals;
+import com.deblox.dockermod.features.backups.journal.RestoreJournal;
+import com.deblox.dockermod.features.backups.plan.DataOnlyPlan;
+import com.deblox.dockermod.features.backups.unpacked.FolderFiller;
+import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
+import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.snapshots.Snapshots;
+
+/** Creates the volumes and folders of a backup on this host, and starts nothing. */
+public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snapshots snapshots, Holds holds,
+		BackupJournals journals, ProjectAdoption projects) {
+
+	/** Runs the restore, and fills its report. A dry run ends after the plan. */
+	void run(RestoreRun run, ProjectChange change) {
+		RestoreReport report = run.report();
+		this.secrets.check(run.request(), report::warn);
+		DataOnlyPlan plan = DataOnlyPlan.of(run.request(), this.survey.forData(run));
+		RestoreJournal journal = new RestoreJournal(change, run.unpacked().host().client().context().id().value(),
+				plan.volumes().stream().map(SavedVolume::name).toList(), plan.folders().paths());
+		report.addNotes(plan.notes());
+		report.add(run.home().value(), journal.volumes(), journal.folders(), List.of());
+		if (run.options().dryRun()) {
+			return;
+		}
+		run.storeBlobs(this.snapshots);
+		write(run, journal, plan);
+		try {
+			Optional.ofNullable(run.request().project())
+				.ifPresent((project) -> this.projects.adopt(project, report::warn));
+		}
+		catch (EngineException ex) {
+			report.fail("The data is restored, but the cluster lacks the compose files: " + ex.getMessage());
+		}
+	}
+
+	/** Writes the data under a journal, or rolls back. */
+	private void write(RestoreRun run, RestoreJournal journal, DataOnlyPlan plan) {
+		VolumeDetails unpacked = run.unpacked().volume();
+		HostVolumes target = new HostVolumes(run.unpacked().host(), run.work());
+		Hold hold = this.holds.take(journal.change());
+		boolean isWritten = false;
+		try {
+			HelperContainer helper = journal.write(target.host(), run.work());
+			new FolderFiller(target.host(), unpacked, run.work()).write(plan.folders());
+			target.openFolders(unpacked);
+			plan.volumes().forEach((volume) -> target.createLike(volume.spec(), ""));
+			target.moveDataInto(journal.volumes(),
+					(name) -> HostVolumes.folder(unpacked.name()) + "/" + HostVolumes.tree(name));
+			isWritten = true;
+			helper.close();
+		}
+		catch (RuntimeException ex) {
+			List<String> notes = this.journals.end(run.work(), hold, isWritten);
+			throw notes.isEmpty() ? ex
+					: new EngineException(
+							(ex instanceof EngineException known) ? known.errorCode() : ErrorCode.CONFLICT, run.home(),
+							ex.getMessage() + ". The rollback reports: " + String.join(" ", notes), ex);
+		}
+		finally {
+			hold.close();
+		}
+	}
+
+}

@@ -1,0 +1,44 @@
+package com.deblox.dockermod.features.backups.save;
+
+import java.util.List;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.HoldScopes;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.features.backups.images.BackupImages;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.moves.MoveOrder;
+
+/** Plans this host's part of a backup, and changes nothing. */
+public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog catalog, Holds holds, HoldScopes scopes,
+		PlacementProperties placement, BackupImages images) {
+
+	public BackupPlan plan(MoveOrder order, boolean withDumps) {
+		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, withDumps, this.projects, this.catalog);
+	}
+
+	/**
+	 * Describes a plan for the node that joins the parts, and refuses one that could not
+	 * run now.
+	 */
+	public BackupPlan.Summary summarize(BackupPlan plan, BackupMode mode, RequestContext context) {
+		DataHost host = this.hosts.self(RequestContext.ofNode());
+		List<ContainerDetails> toStop = plan.writers(host).toStop(mode);
+		List<HoldScope> held = (mode == BackupMode.STOP) ? plan.scopes(this.scopes, toStop) : List.of();
+		this.holds.checkFree(ProjectChange.of(ProjectChange.Kind.BACKUP, context, held));
+		if (!plan.dumps().isEmpty()) {
+			// the database can have only a part of its dump
+			this.holds.checkFreeOf(ProjectChange.Kind.RESTORE,
+					ProjectChange.of(ProjectChange.Kind.BACKUP, context, plan.scopes(this.scopes, List.of())));
+		}
+		return plan.summary(host, this.placement::isShared, this.images, this.catalog, toStop, held);
+	}
+
+}

@@ -1,0 +1,349 @@
+package com.deblox.dockermod.features.backups.save;
+
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.docker.TarStream;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.backups.images.BackupImages;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.records.BackupSubjects;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.moves.Moves;
+import com.deblox.dockermod.features.moves.SourceFinder;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.Snapshots;
+import com.deblox.dockermod.server.security.RoleRights;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Serves backups on the node that received the request. The nodes that have the data do
+ * the work.
+ */
+public final class Backups {
+
+	private static final Duration PLAN_TIME = Duration.ofMinutes(2);
+
+	private static final DockerPath PLAN = DockerPath.of("host", "move", "plan-backup");
+
+	private final Cluster cluster;
+
+	private final RoleRights rights;
+
+	private final SourceFinder sources;
+
+	private final Holds holds;
+
+	private final Snapshots snapshots;
+
+	private final BackupSubjects subjects;
+
+	private final ExpectedData expected;
+
+	private final BackupImages images;
+
+	private final BackupRecords records;
+
+	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots,
+			BackupSubjects subjects, ExpectedData expected, BackupRecords records, BackupImages images) {
+		this.images = images;
+		this.records = records;
+		this.expected = expected;
+		this.subjects = subjects;
+		this.snapshots = snapshots;
+		this.cluster = cluster;
+		this.rights = rights;
+		this.sources = sources;
+		this.holds = holds;
+	}
+
+	/** Lists what a backup of the whole cluster saves, and what the list can lack. */
+	public Map<String, List<?>> list(RequestContext context) {
+		checkRights(context);
+		List<String> errors = new ArrayList<>(this.records.findLost());
+		return Map.of("subjects",
+				this.subjects.list(context, errors::add).stream().filter((one) -> !this.records.isCopy(one)).toList(),
+				"errors", errors);
+	}
+
+	public void checkRights(RequestContext context) {
+		this.rights.checkAdministration(context, Moves.USE);
+	}
+
+	/**
+	 * Streams the volumes and folders of a project, a container or a volume, from each
+	 * host that has some.
+	 * @param output the identity of the file into which the client writes the archive
+	 * @param mayBeEmpty whether a project without data gets an archive, too
+	 * @param listener learns how the archive ends
+	 * @return a tar archive. The caller closes it
+	 */
+	public EngineResponse backup(MoveOrder order, BackupMode mode, @Nullable String output, boolean mayBeEmpty,
+			boolean withImages, RequestContext context, MergedBackup.Listener listener) {
+		List<SourceFinder.Found> found = find(order, context);
+		MoveOrder subject = found.getFirst().order();
+		List<String> errors = new ArrayList<>();
+		BackupManifest fields = BackupManifest.empty();
+		Map<NodeName, BackupPlan.Summary> summaries = plan(found, mode, context, errors, fields);
+		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
+		addMounts(found, summaries, fields);
+		addProject(summaries, fields);
+		InputStream blobs = new SequenceInputStream(
+				Objects.requireNonNullElse(openSnapshots(summaries, fields, errors), InputStream.nullInputStream()),
+				(withImages && fields.hasProject()) ? this.images.save(summaries.values()
+					.stream()
+					.flatMap((plan) -> Stream.ofNullable(plan.containers()))
+					.flatMap(List::stream)
+					.toList(), fields, errors::add) : InputStream.nullInputStream());
+		MergedBackup archive = new MergedBackup(
+				orders.entrySet()
+					.stream()
+					.<Supplier<EngineResponse>>map((part) -> () -> Moves.execute(this.cluster, part.getKey(),
+							request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
+									context)
+								.withStreaming(StreamOptions.ANSWER)))
+					.toList(),
+				blobs, fields, errors, listener,
+				(mode == BackupMode.STOP && found.size() > 1) ? reserve(summaries, context) : null);
+		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
+		if (!errors.isEmpty()) {
+			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
+		}
+		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
+	}
+
+	/**
+	 * Returns the blobs of the project's snapshots, and notes them among the fields of
+	 * the manifest.
+	 */
+	private @Nullable TarStream openSnapshots(Map<NodeName, BackupPlan.Summary> plans, BackupManifest fields,
+			List<String> errors) {
+		List<SnapshotId> all = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.project()))
+			.findFirst()
+			.map(SavedProject::snapshots)
+			.orElse(List.of());
+		if (all.isEmpty()) {
+			return null;
+		}
+		try {
+			List<String> ids = all.stream().flatMap((one) -> this.snapshots.provide(one).stream()).distinct().toList();
+			fields.markSnapshots();
+			return TarStream.ofBlobs("snapshots/", ids, (id) -> this.snapshots.read(all.getFirst(), id)).withoutEnd();
+		}
+		catch (EngineException ex) {
+			errors.add("The backup lacks files of the project. " + ex.getMessage() + ".");
+			return null;
+		}
+	}
+
+	/** Keeps other changes from falling between the parts of two hosts. */
+	private Hold reserve(Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
+		List<HoldScope> scopes = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
+			.flatMap(List::stream)
+			.toList();
+		return this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
+	}
+
+	/**
+	 * Tells what a backup would save and stop, and throws if the backup would be refused.
+	 */
+	public JsonNode preview(MoveOrder order, BackupMode mode, boolean mayBeEmpty, RequestContext context) {
+		List<SourceFinder.Found> found = find(order, context);
+		MoveOrder subject = found.getFirst().order();
+		List<String> errors = new ArrayList<>();
+		ObjectNode preview = JsonNodeFactory.instance.objectNode()
+			.put("kind", subject.kind())
+			.put("name", subject.name());
+		// a preview has the fields of a manifest that the plans give
+		BackupManifest fields = new BackupManifest(preview);
+		Map<NodeName, BackupPlan.Summary> plans = plan(found, mode, context, errors, fields);
+		ArrayNode nodes = preview.putArray("nodes");
+		divide(subject, plans, mayBeEmpty, errors).forEach((node, part) -> {
+			BackupPlan.Summary plan = Objects.requireNonNull(plans.get(node));
+			ObjectNode entry = nodes.addObject().put("dockerInstance", node.value()).put("stops", plan.stops());
+			plan.sources()
+				.keySet()
+				.stream()
+				.filter((source) -> !part.leave().contains(source))
+				.forEach(entry.putArray("sources")::add);
+			if (plan.stopped() != null) {
+				plan.stopped().forEach(entry.putArray("stopped")::add);
+			}
+		});
+		addMounts(found, plans, fields);
+		fields.setErrors(errors);
+		return preview;
+	}
+
+	/**
+	 * Lists the mounts of all hosts, the paths that the backup leaves out, and the hosts
+	 * that are lost or too old to report their mounts.
+	 */
+	private static void addMounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans,
+			BackupManifest manifest) {
+		manifest.setMounts(found.stream()
+			.flatMap((host) -> Stream.ofNullable(plans.get(host.node())))
+			.flatMap((plan) -> Stream.ofNullable(plan.mounts()))
+			.flatMap(List::stream)
+			.toList());
+		for (SourceFinder.Found host : found) {
+			BackupPlan.Summary plan = plans.get(host.node());
+			if (plan != null && plan.mounts() != null) {
+				Objects.requireNonNullElse(plan.staying(), Map.<String, String>of())
+					.forEach((path, reason) -> manifest.addLeftOut(host.node().value(), path, reason));
+			}
+			else {
+				manifest.addMountsUnknownOn(host.node().value());
+			}
+		}
+	}
+
+	/** Describes what a restore needs to start the project. */
+	private static void addProject(Map<NodeName, BackupPlan.Summary> plans, BackupManifest manifest) {
+		for (BackupPlan.Summary plan : plans.values()) {
+			if (plan.containers() != null) {
+				manifest.addContainers(plan.containers());
+			}
+			if (plan.project() != null && !manifest.hasProject()) {
+				manifest.setProject(plan.project());
+			}
+		}
+	}
+
+	private List<SourceFinder.Found> find(MoveOrder order, RequestContext context) {
+		checkRights(context);
+		if (order.to() != null) {
+			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
+		}
+		return this.sources.findAll(order, context);
+	}
+
+	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
+			RequestContext context, List<String> errors, BackupManifest manifest) {
+		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
+		this.expected.checkLabelsKnown(plans);
+		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context,
+				(drift) -> manifest.addDrift(List.of(drift))));
+		return plans;
+	}
+
+	private List<NodeResponse> askForPlans(List<SourceFinder.Found> found, BackupMode mode, RequestContext context) {
+		return this.cluster.executeOn(found.stream().map(SourceFinder.Found::node).toList(),
+				request(mode.addTo(PLAN), found.getFirst().order(), context));
+	}
+
+	/**
+	 * Collects the plans. A lost host only adds an error, because the data of the others
+	 * is still worth saving.
+	 */
+	private static Map<NodeName, BackupPlan.Summary> summaries(List<NodeResponse> plans, List<String> errors) {
+		Map<NodeName, BackupPlan.Summary> summaries = new LinkedHashMap<>();
+		for (NodeResponse plan : plans) {
+			NodeName node = Objects.requireNonNull(plan.node());
+			if (plan instanceof NodeResponse.Failed failed) {
+				if (!failed.failure().errorCode().isHostUnavailable()
+						|| plans.stream().allMatch(NodeResponse::isError)) {
+					throw failed.failure();
+				}
+				errors.add("The backup lacks the data on " + node + ", if it has any: " + failed.errorMessage());
+			}
+			else if (plan.isError()) {
+				throw new EngineException(ErrorCode.INTERNAL, node, node + " has no plan: " + plan.errorMessage());
+			}
+			else {
+				summaries.put(node, JsonMapper.shared().treeToValue(plan.json(), BackupPlan.Summary.class));
+			}
+		}
+		return summaries;
+	}
+
+	/** Gives each volume and folder to one host, and leaves out the hosts without any. */
+	static Map<NodeName, MoveOrder> divide(MoveOrder subject, Map<NodeName, BackupPlan.Summary> plans,
+			boolean mayBeEmpty, List<String> errors) {
+		// a name to leave out that matches nothing here can exist on a lost host
+		if (errors.isEmpty()) {
+			MoveOrder.checkMatched(subject.leave()
+				.stream()
+				.filter((left) -> plans.values()
+					.stream()
+					.allMatch((plan) -> plan.unmatched() != null && plan.unmatched().contains(left)))
+				.toList(), subject.name());
+		}
+		Map<NodeName, MoveOrder> orders = new LinkedHashMap<>();
+		Map<String, NodeName> holders = new HashMap<>();
+		plans.forEach((node, plan) -> plan.sources().forEach((source, storage) -> {
+			NodeName first = storage.equals(BackupPlan.Summary.READ_ONLY) ? null : holders.putIfAbsent(source, node);
+			if (first != null && !storage.equals(Objects.requireNonNull(plans.get(first)).sources().get(source))) {
+				throw DataHost.refusal(first + " and " + node + " each have their own " + source
+						+ ": make one backup for each host (--from)");
+			}
+			if (first != null && plan.stops()) {
+				throw DataHost.refusal("Containers on " + first + " and " + node + " share " + source
+						+ ", and a backup stops those of one host at a time: stop them yourself, or leave it out (--leave "
+						+ source + ")");
+			}
+		}));
+		plans.forEach((node, plan) -> {
+			errors.addAll(plan.errors());
+			List<String> taken = plan.sources()
+				.keySet()
+				.stream()
+				.filter((source) -> !holders.computeIfAbsent(source, (same) -> node).equals(node))
+				.toList();
+			if (taken.size() < plan.sources().size()) {
+				orders.put(node, subject.leaving(taken));
+			}
+		});
+		if (subject.kind().equals(MoveOrder.PROJECT)
+				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)) {
+			errors.add(MoveSelection.withoutContainers(subject.name()));
+		}
+		if (orders.isEmpty() && !mayBeEmpty) {
+			throw BackupPlan.isEmpty(subject.name(), errors);
+		}
+		return orders.isEmpty() ? Map.of(plans.keySet().iterator().next(), subject) : orders;
+	}
+
+	private static EngineRequest request(DockerPath path, MoveOrder order, RequestContext context) {
+		return EngineRequest.of("POST", path, context, Deadline.in(PLAN_TIME))
+			.withBody(JsonMapper.shared().writeValueAsBytes(order.toJson()));
+	}
+
+}

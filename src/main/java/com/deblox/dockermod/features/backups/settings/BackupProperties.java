@@ -1,0 +1,38 @@
+package com.deblox.dockermod.features.backups.settings;
+
+import java.time.Duration;
+
+import com.deblox.dockermod.base.settings.WrongSettingException;
+import com.deblox.dockermod.features.helpers.HelperCommand;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The settings of backups.
+ *
+ * @param maxAge the age at which the last complete backup of a project with data is a
+ * problem, such as 26h for nightly backups. Without it, only a failed backup is one
+ * @param dumpTime the longest time for the command that dumps a database, and for the one
+ * that loads it
+ */
+@ConfigurationProperties("dockermod.backups")
+public record BackupProperties(@Nullable Duration maxAge, @DefaultValue("2h") Duration dumpTime) {
+
+	public BackupProperties {
+		check("max-age", maxAge);
+		check("dump-time", dumpTime);
+	}
+
+	public HelperCommand.Limit dumpLimit() {
+		return new HelperCommand.Limit(this.dumpTime, "dockermod.backups.dump-time");
+	}
+
+	private static void check(String name, @Nullable Duration time) {
+		if (time != null && (time.toMinutes() < 1 || time.toDays() > 3650)) {
+			throw new WrongSettingException(
+					"dockermod.backups." + name + " is out of range: use a time from 1m to 3650d, such as 26h");
+		}
+	}
+
+}

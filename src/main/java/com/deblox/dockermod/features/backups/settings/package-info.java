@@ -1,0 +1,7 @@
+/**
+ * The settings of backups and restores.
+ */
+@NullMarked
+package com.deblox.dockermod.features.backups.settings;
+
+import org.jspecify.annotations.NullMarked;

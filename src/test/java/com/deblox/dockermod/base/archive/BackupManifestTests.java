@@ -1,0 +1,65 @@
+package com.deblox.dockermod.base.archive;
+
+import java.time.Instant;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class BackupManifestTests {
+
+	@Test
+	void unknownFieldsSurviveTheJoinOfTwoParts() {
+		BackupManifest manifest = read("{'later': 1, 'volumes': [{'Name': 'a', 'later': 2}]}");
+		manifest.addPart(read("{'volumes': [{'Name': 'b', 'later': 3}], 'dumps': [{'later': 4}]}"));
+		manifest.finish(read("{'mounts': [{'copy': 'volumes/c', 'later': 5}]}"));
+		manifest.dropCopy(manifest.mounts().getFirst(), "gone");
+		assertThat(manifest.json().findValuesAsString("later")).containsExactly("1", "2", "3", "4", "5");
+		assertThat(manifest.volumes()).map(SavedVolume::name).containsExactly("a", "b");
+		assertThat(manifest.forFormerData().json().path("mounts")).hasToString("[{\"later\":5,\"reason\":\"gone\"}]");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			false | []                      | 1
+			true  | []                      | 2
+			true  | [{}]                    | 3
+			false | [{'copied': ['data']}]  | 4
+			true  | [{'settings': '/data'}] | 4
+			""")
+	void formatIsTheLowestThatNoOlderNodeMisreads(boolean hasSnapshots, String dumps, int format) {
+		BackupManifest manifest = BackupManifest.ofPart("project", "shop", "a", Instant.EPOCH);
+		manifest.addPart(read("{'dumps': " + dumps + "}"));
+		BackupManifest common = BackupManifest.empty();
+		if (hasSnapshots) {
+			common.markSnapshots();
+		}
+		manifest.finish(common);
+		manifest.checkFormat();
+		assertThat(manifest.json().path("format").asInt()).isEqualTo(format);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "[]", "{'format': 1}", "{'volumes': []}", "{'format': 5, 'volumes': []}" })
+	void unknownFormatIsRefused(String json) {
+		assertThatThrownBy(read(json)::checkFormat).hasMessageContaining("does not have the format 1 to 4");
+	}
+
+	@Test
+	void containerWhenAFieldIsMissingIsRefusedWithoutAQuote() {
+		assertThatThrownBy(read("{'containers': [{'name': 'password', 'running': true}]}")::containers)
+			.hasMessageContaining("in an unknown form")
+			.hasMessageNotContaining("password")
+			.hasNoCause();
+	}
+
+	private static BackupManifest read(String json) {
+		return BackupManifest.of(JsonMapper.shared().readTree(json.replace('\'', '"')));
+	}
+
+}

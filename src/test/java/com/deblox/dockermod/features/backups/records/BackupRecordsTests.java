@@ -1,0 +1,143 @@
+package com.deblox.dockermod.features.backups.records;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+
+/**
+ * Tests for {@link BackupRecords}.
+ */
+class BackupRecordsTests {
+
+	private static final MoveOrder SHOP = new MoveOrder("name", "shop", null, null, null, List.of(), false);
+
+	private final List<ContainerEntry> containers = new ArrayList<>();
+
+	private final Cluster cluster = mock();
+
+	private final ResourceIndex resources = mock();
+
+	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
+
+	@Test
+	void failureIsMissingUntilTheNextCompleteBackupAndKeepsTheLastOne() {
+		add("shop", "a", "a", "shop_data");
+		recordsAt(0).note(SHOP, "");
+		recordsAt(1).note(SHOP, "the disk is full");
+		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b")))
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full", null));
+		assertThat(recordsAt(2).of(new ProjectId("shop", "ann", "a"))).isNull();
+		assertThat(recordsAt(2).problems()).extracting(Problem::output).containsExactly("the disk is full");
+		recordsAt(2).note(SHOP, "");
+		assertThat(recordsAt(3).problems()).isEmpty();
+	}
+
+	@Test
+	void projectWithDataIsMissingWithoutARecentBackup() {
+		add("shop", "a", "a", "shop_data");
+		add("site", "a", "a", "site_dockermod-files", "/var/run/docker.sock");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
+		recordsAt(0).note(SHOP, "");
+		assertThat(recordsAt(25).problems()).isEmpty();
+		assertThat(recordsAt(27).problems()).extracting(Problem::reason)
+			.containsExactly(
+					"the last complete backup of shop is from 2030-01-01T00:00:00Z: check the job that runs 'dockermod backup'");
+		this.containers.clear();
+		assertThat(recordsAt(27).problems()).isEmpty();
+	}
+
+	@Test
+	void backupOfOneHostCountsOnlyIfThatHasTheWholeProject() {
+		MoveOrder part = new MoveOrder("project", "shop", null, null, "a", List.of(), false);
+		add("shop", "a", "a", "shop_data");
+		add("shop", "b", "a", "shop_more");
+		recordsAt(0).note(part, "");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
+		this.containers.removeLast();
+		add("shop", "b", "b", "shop_data");
+		recordsAt(0).note(part, "");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop on b");
+	}
+
+	@Test
+	void projectIsLostWithItsDaemonUnlessItWasRemovedBefore() {
+		hostHas("first");
+		add("shop", "a", "a", "shop_data");
+		recordsAt(0).note(SHOP, "");
+		this.containers.clear();
+		hostHas("second");
+		assertThat(recordsAt(1).findLost()).singleElement().asString().contains("shop was lost", "--forget shop'");
+		add("shop", "a", "a", "shop_data");
+		hostHas("second");
+		assertThat(recordsAt(1).findLost()).as("after its restore").isEmpty();
+		this.containers.clear();
+		hostHas("second");
+		hostHas("third");
+		assertThat(recordsAt(1).findLost()).as("after its removal").isEmpty();
+	}
+
+	@Test
+	void failedTryOfAVolumeIsAProblem() {
+		given(this.resources.nodes(ResourceEntry.Kind.VOLUME, "files")).willReturn(Set.of(new NodeName("a")));
+		recordsAt(0).change(new BackupSubject("volume", "files", "", "a"),
+				(last) -> last.restored(1, false, "it is damaged", ""));
+		assertThat(recordsAt(0).problems()).extracting(Problem::output).containsExactly("it is damaged");
+	}
+
+	private void hostHas(String daemon) {
+		Node node = mock(RETURNS_DEEP_STUBS);
+		given(node.name()).willReturn(new NodeName("a"));
+		given(node.registered()).willReturn(true);
+		given(node.isTracked()).willReturn(true);
+		given(Objects.requireNonNull(node.engine()).id()).willReturn(daemon);
+		given(this.cluster.self()).willReturn(new NodeName("a"));
+		given(this.cluster.node("a")).willReturn(node);
+		given(this.cluster.nodes()).willReturn(List.of(node));
+		recordsAt(0).followProjects();
+	}
+
+	private void add(String project, String node, String home, String... files) {
+		this.containers.add(new ContainerEntry(project + node, new NodeName(node), List.of(), "image", "running", null,
+				null, 0, Map.of(Labels.PROJECT, project, Labels.HOME, home), 1, List.of(), List.of(files)));
+	}
+
+	private BackupRecords recordsAt(int hour) {
+		ContainerIndex index = mock();
+		given(index.all()).willReturn(this.containers);
+		given(index.byProject(any())).willAnswer(
+				(call) -> this.containers.stream().filter((one) -> one.project().equals(call.getArgument(0))).toList());
+		return new BackupRecords(this.map, new BackupSubjects(this.cluster, index, this.resources, mock()),
+				Duration.ofHours(26),
+				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
+	}
+
+}

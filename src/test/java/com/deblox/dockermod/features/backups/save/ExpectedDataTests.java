@@ -1,0 +1,142 @@
+package com.deblox.dockermod.features.backups.save;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.placement.Assignments;
+import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.ServicePlacement;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.moves.MountReport;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+/** Tests which data a backup expects. */
+class ExpectedDataTests {
+
+	private static final NodeName SELF = new NodeName("b");
+
+	private static final SavedProject FILES = new SavedProject("p", "",
+			new ProjectLayout("/srv/p", List.of("compose.yaml"), List.of()), Map.of());
+
+	private final DataHosts hosts = mock(RETURNS_DEEP_STUBS);
+
+	private final DataHost host = mock();
+
+	private final ResourceIndex resources = mock();
+
+	private final Placement placement = mock();
+
+	private final Assignments places = mock();
+
+	private final SavedProjectReader projects = mock();
+
+	private final ServicePlacement rules = new ServicePlacement(this.placement, this.resources, this.hosts, mock());
+
+	@BeforeEach
+	void servicesStartOnThisHost() {
+		when(this.hosts.nodes().self()).thenReturn(SELF);
+		when(this.hosts.open(any(), any())).thenReturn(this.host);
+		when(this.host.client()).thenReturn(mock(EngineClient.class));
+		when(this.placement.preview(any())).thenReturn(this.places);
+		when(this.places.nodes()).thenReturn(List.of(SELF));
+	}
+
+	@Test
+	void folderInTheProjectIsSavedOnlyByTheHostWithItsData() {
+		services("'db': {'volumes': [{'type': 'bind', 'source': '/srv/p/db', 'target': '/d'}]}");
+		hostHas("/srv/p/other", "d");
+		assertThat(missing(Map.of())).contains("lacks /srv/p/db of the service db");
+		hostHas("/srv/p/db", "d");
+		assertThat(missing(Map.of())).isEmpty();
+		when(this.places.nodes()).thenReturn(List.of());
+		assertThat(missing(Map.of())).contains("lacks /srv/p/db of the service db");
+	}
+
+	@Test
+	void dumpIsMissingUnlessItsServiceWasNotDeployed() {
+		services(
+				"'db': {'labels': {'dockermod.backup.dump': 'dump'}, 'volumes': [{'type': 'bind', 'source': '/srv/p/init', 'target': '/i', 'read_only': true}]}");
+		assertThat(missing(Map.of("web", 0, "db", 0))).contains("lacks the dump of the service db");
+		assertThat(missing(Map.of("web", 0))).isEmpty();
+	}
+
+	@Test
+	void olderNodeCopiesALabelledDatabaseOnlyIfItStopsIt() {
+		when(this.hosts.nodes().lacking(Capability.BACKUP_LABELS)).thenReturn(List.of(SELF));
+		when(this.host.listContainers("status", "running")).thenReturn(
+				List.of(new ContainerSummary(json("{'Names': ['/db'], 'Labels': {'dockermod.backup': 'postgres'}}")),
+						new ContainerSummary(json("{'Names': ['/web']}"))));
+		assertThatThrownBy(() -> checkLabels("db", List.of())).hasMessageContaining(
+				"b has an older version of DockerMod, which ignores the label dockermod.backup of db");
+		assertThatNoException().isThrownBy(() -> checkLabels("db", List.of("db")));
+		assertThatNoException().isThrownBy(() -> checkLabels("web", List.of()));
+	}
+
+	private void checkLabels(String saved, List<String> stopped) {
+		MountReport mount = new MountReport("b", saved, saved, "/d", "volume", "data", "volumes/data", null, null);
+		new ExpectedData(mock(), this.resources, this.hosts, mock(), this.projects, mock(), mock(), this.rules, mock())
+			.checkLabelsKnown(Map.of(SELF, new BackupPlan.Summary(Map.of(), true, !stopped.isEmpty(), List.of(),
+					stopped, List.of(mount), null, null, null, null, null)));
+	}
+
+	/** Returns the errors of a backup that has the project's folder, and only web. */
+	private String missing(Map<String, Integer> deployed) {
+		ContainerIndex containers = mock();
+		when(containers.byName("web")).thenReturn(List.of(new ContainerEntry("id", SELF, List.of("web"), "image",
+				"running", null, null, 0, Map.of(Labels.PROJECT, "p"), 0, List.of(), null)));
+		ProjectCatalog catalog = mock();
+		when(catalog.lastDeployed(any())).thenReturn(deployed);
+		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), null, null,
+				null, null, List.of(new SavedContainer("web", "web", "1", true, "", "", List.of(), Map.of())), FILES,
+				null);
+		return String.join(" ",
+				new ExpectedData(containers, this.resources, this.hosts, catalog, this.projects, mock(), mock(),
+						this.rules, mock())
+					.findMissing(new MoveOrder("project", "p", null, null, null, List.of(), false), Map.of(SELF, plan),
+							RequestContext.ofNode(), new ArrayList<String>()::add));
+	}
+
+	private void services(String services) {
+		when(this.projects.parse(any(), any(), any())).thenReturn(json("{'services': {" + services + "}}"));
+	}
+
+	private void hostHas(String path, String type) {
+		JsonNode survey = JsonMapper.shared()
+			.valueToTree(new DiskSurvey(0, Map.of(path, new DiskSurvey.Entry(type, "", true, 0, 0, null))));
+		when(this.host.ask(any(), any())).thenReturn(survey);
+	}
+
+	private static ObjectNode json(String text) {
+		return (ObjectNode) JsonMapper.shared().readTree(text.replace("'", "\""));
+	}
+
+}
