@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import static com.deblox.dockermod.lab.FailoverLab.SIMPLE;
@@ -260,14 +262,28 @@ class FailoverLabTests extends LabTests {
 			breaks("restart", host);
 			FailoverLab.await(60).untilAsserted(FailoverLab::checkWhole);
 		}
-		breaks("kill-engine", LOST);
-		FailoverLab.await(60).until(() -> !node1.stateOf(LOST).equals("up"));
-		lab.run("start-engine", LOST);
+		breaks("kill-engine", "node2");
+		FailoverLab.await(60).until(() -> !node1.stateOf("node2").equals("up"));
+		lab.run("start-engine", "node2");
 		FailoverLab.await(60).untilAsserted(FailoverLab::checkWhole);
 		for (String host : Lab.NODES) {
 			FailoverLab.await(60).until(() -> FailoverLab.hasFreshLease(host));
 		}
 		assertThat(starts()).hasSize(6).isEqualTo(before);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "restart-engine", "kill-engine" })
+	@Tag("release-outages")
+	void restartOfADaemonWithoutLiveRestoreStartsItsContainersAgain(String verb) {
+		run("simple", SIMPLE, LOST, "--restart unless-stopped");
+		run("strong", STRONG, LOST, "--restart unless-stopped");
+		breaks(verb, LOST);
+		lab.run("start-engine", LOST);
+		FailoverLab.await(60).untilAsserted(FailoverLab::checkWhole);
+		awaitOn("simple", LOST);
+		awaitOn("strong", LOST);
+		assertThat(starts()).hasSize(2);
 	}
 
 	/** Returns the id, the state and the time of the start of each container. */

@@ -41,8 +41,12 @@ class UpdateCrashLabTests extends LabTests {
 	private static final List<String> BAD = List.of("exit 1", "no-such-program", "sleep 2; exit 3", "exit 0",
 			"trap 'exit 0' TERM; sleep 100000 & wait");
 
-	private static final Map<String, String> POLICIES = Map.of("node1", "always", "node2", "unless-stopped", "node3",
-			"no");
+	/**
+	 * Without live-restore, as on node3, only a policy lets a container outlast its
+	 * daemon.
+	 */
+	private static final Map<String, String> POLICIES = Map.of("node1", "no", "node2", "always", "node3",
+			"unless-stopped");
 
 	private static final List<String> SERVICES = List.of("shop", "blog");
 

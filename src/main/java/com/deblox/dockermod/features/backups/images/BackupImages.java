@@ -124,7 +124,9 @@ public record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, R
 		return "Neither the archive, a host nor a registry has the image " + container.image() + " that "
 				+ container.name() + " had at the time of the backup ("
 				+ container.digests().stream().findFirst().orElse(container.imageId())
-				+ "), so it can have another version now: check that it reads its data.";
+				+ "), so it can have another version now: check that it reads its data. If the service "
+				+ container.service() + " does not start, build or load " + container.image()
+				+ ", and deploy the project.";
 	}
 
 	/**
