@@ -16,7 +16,7 @@
   import ContainersScreen from './list/ContainersScreen.svelte';
   import MoveBar from './moves/MoveBar.svelte';
   import Empty from './shared/Empty.svelte';
-  import Notices from './shared/Notices.svelte';
+  import NoticeList from './shared/NoticeList.svelte';
   import { route } from './shared/route.svelte';
 
   const parts = $derived(route.parts);
@@ -125,7 +125,7 @@
 {#if node.signIn !== undefined}
   <SignIn bind:refusal />
 {/if}
-<Notices />
+<NoticeList />
 
 <style>
   main {
