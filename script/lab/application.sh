@@ -105,7 +105,7 @@ prepare_command() {
 maven() {
   local options=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions
     -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote)
-  MAVEN_OPTS="${options[*]} ${MAVEN_OPTS-}" env -C "$CLONE" ./mvnw --batch-mode --no-transfer-progress -Dstyle.color=never "$@" </dev/null
+  (cd "$CLONE" && MAVEN_OPTS="${options[*]} ${MAVEN_OPTS-}" exec ./mvnw --batch-mode --no-transfer-progress -Dstyle.color=never "$@" </dev/null)
 }
 
 jdk() {

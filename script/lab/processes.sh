@@ -23,6 +23,8 @@ remember_process() {
 # spaces.
 start_time() {
   local stat fields
+  # macOS has no /proc.
+  [[ -d /proc/self ]] || { ps -o lstart= -p "$1" | tr -d ' ' || true; return; }
   { stat=$(<"/proc/$1/stat"); } 2>/dev/null || return 0
   read -ra fields <<<"${stat##*) }"
   [[ ${fields[0]} == [ZX] ]] || echo "${fields[19]}"

@@ -10,6 +10,7 @@ lint() {
 }
 
 begin_linters() {
+  need_linux 'The linters'
   has shellcheck || ! can_install || install_packages shellcheck
   need_node
   begin 'Error Prone and null checks' at_low_priority check_java
@@ -79,7 +80,7 @@ remove_outdated_classes() {
   [[ ! pom.xml -nt $1/compared ]] || rm -rf "$1"/{classes,test-classes}
   mkdir -p "$1"/{classes,test-classes}
   # Maven copies the resources again, but removes none.
-  find "$1"/{classes,test-classes} -type f ! -name '*.class' ! -name spring-configuration-metadata.json -delete
+  find "$1"/{classes,test-classes} -type f ! -name '*.class' ! -name spring-configuration-metadata.json -exec rm {} +
   changed=$(changed_classes "$1"/classes src/main/java && changed_classes "$1"/test-classes src/test/java src/bench/java)
   touch "$1/compared"
   [[ -n $changed ]] || return 0
@@ -93,9 +94,10 @@ remove_outdated_classes() {
 # a source that was saved while the compiler ran is older than its class.
 changed_classes() {
   local class sources
-  find "$1" -name '*.class' ! -name '*$*' -printf '%P\n' | while read -r class; do
+  find "$1" -name '*.class' ! -name '*$*' | while read -r class; do
+    class=${class#"$1"/}
     for sources in "${@:2}"; do
-      [[ ! -e $sources/${class%.class}.java || $sources/${class%.class}.java -nt $1/../compared ]] || continue 2
+      [[ ! -e $sources/${class%.class}.java || ! $1/../compared -nt $sources/${class%.class}.java ]] || continue 2
     done
     echo "${class%.class}"
   done

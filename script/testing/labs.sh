@@ -28,6 +28,7 @@ owner_of() {
 }
 
 need_engines() {
+  need_linux 'The tests on real engines'
   ((EUID == 0)) || refuse "The tests on real engines need root: run this command with sudo."
   has apt-get || has dockerd || refuse "The tests on real engines need dockerd, and there is no apt-get to install it: install Docker."
   unshare --net --uts true 2>/dev/null || refuse "The tests on real engines need network namespaces: use a machine that allows them."

@@ -6,6 +6,11 @@ RESULTS=$CLONE/target/test-results
 RUNNING=()
 CLEAN_UP=:
 
+need_linux() {
+  { [[ $(uname) == Linux ]] && shopt -q inherit_errexit 2>/dev/null; } ||
+    refuse "$1 need Linux with Bash 4.4 or later. On this machine, run the fast tests: script/test, or script/test NAME."
+}
+
 # Runs the function $1 as a whole run of tests.
 run() {
   mkdir -p "$CLONE/target"
@@ -22,7 +27,7 @@ run() {
 end_run() {
   local pid
   trap '' INT TERM
-  for pid in "${RUNNING[@]}"; do
+  for pid in ${RUNNING[@]+"${RUNNING[@]}"}; do
     kill_tree "$pid"
   done
   "$CLEAN_UP"
@@ -76,7 +81,7 @@ begin() {
 # Waits for all phases in the background, and fails if one of them has failed.
 finish() {
   local pid status=0
-  for pid in "${RUNNING[@]}"; do
+  for pid in ${RUNNING[@]+"${RUNNING[@]}"}; do
     wait "$pid" || status=1
   done
   RUNNING=()

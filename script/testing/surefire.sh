@@ -90,7 +90,7 @@ print_messages() {
 # Without the stack frames of libraries.
 print_end() {
   say "--- the end of ${1#"$CLONE"/}"
-  sed '/^\tat /{/deblox/!d}' "$1" | tail -n "$2" | cut -c 1-500
+  awk '!/^\tat / || /deblox/' "$1" | tail -n "$2" | cut -c 1-500
 }
 
 # Each class with skipped tests, and the reason.

@@ -9,6 +9,8 @@ import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests how {@code script/lab/packages.sh} gets the JDK and Node.js, with a fake apt.
  */
+@EnabledOnOs(OS.LINUX)
 class BuildToolsTests {
 
 	private static final String JDK = "openjdk-25-jdk-headless";

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +19,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * That datagrams reach the service manager.
  */
+@EnabledOnOs(OS.LINUX)
 class NotifySocketTests {
 
 	@TempDir

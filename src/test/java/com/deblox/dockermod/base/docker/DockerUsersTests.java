@@ -8,6 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +20,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * Tests that the permissions of the socket decide, as for the docker command.
  */
+@EnabledOnOs(OS.LINUX)
 class DockerUsersTests {
 
 	/** On each Debian: a user with a group of the same number. */

@@ -13,6 +13,8 @@ import java.util.Random;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that the kernel names the user of a connection, and that no connection without a
  * process counts as root's.
  */
+@EnabledOnOs(OS.LINUX)
 class ConnectionOwnerTests {
 
 	@ParameterizedTest

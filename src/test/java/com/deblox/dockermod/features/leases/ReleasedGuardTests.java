@@ -8,6 +8,8 @@ import java.util.Objects;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +17,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 /** The node and the guard of a host can have different versions. */
+@EnabledOnOs(OS.LINUX)
 class ReleasedGuardTests {
 
 	/** One round of the guard, with a plain folder as its cgroup and a fixed time. */

@@ -20,12 +20,15 @@ import com.hazelcast.core.HazelcastInstance;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the members are asked, and their clocks compared.
  */
+@EnabledOnOs(OS.LINUX)
 class ClusterCheckTests {
 
 	private static HazelcastInstance hazelcast;

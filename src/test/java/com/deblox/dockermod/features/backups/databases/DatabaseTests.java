@@ -21,6 +21,8 @@ import com.deblox.dockermod.features.backups.save.RelocatedTar;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Tests the labels that name a database or a mount to leave out, and the way of a copy
  * into the archive.
  */
+@EnabledOnOs(OS.LINUX)
 class DatabaseTests {
 
 	@TempDir
