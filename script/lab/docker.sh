@@ -10,6 +10,9 @@ DOCKERS=/var/cache/dockermod-docker
 DOCKER_RELEASES=(sid trixie)
 DOCKER_PACKAGES=(docker.io containerd docker-compose docker-buildx)
 
+# Where the docker command looks for plugins. Packages use the last one.
+PLUGIN_FOLDERS=(/usr/{local/,}{lib,libexec}/docker/cli-plugins)
+
 # Prints the directory of the first release that has the file $1, or nothing.
 release_with() {
   local release
@@ -116,5 +119,15 @@ make_docker_config() {
   docker=$(todays_docker)
   docker=${docker:-$(release_with $plugins)}
   mkdir -p "$DOCKER_FOLDER"
-  [[ -z $docker ]] || ln -sfn "$docker/$plugins" "$DOCKER_FOLDER/cli-plugins"
+  plugins=${docker:+$docker/$plugins}
+  ln -sfn "${plugins:-$(own_plugins)}" "$DOCKER_FOLDER/cli-plugins"
+}
+
+# The directory of this machine's own compose, or else the one into which a package will install it.
+own_plugins() {
+  local folder
+  for folder in "${PLUGIN_FOLDERS[@]}"; do
+    [[ ! -x $folder/docker-compose ]] || break
+  done
+  echo "$folder"
 }

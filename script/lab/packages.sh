@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # The packages that a lab needs. Programs that are already installed stay as they are.
 
+DEBIAN_KEYRING=/usr/share/keyrings/debian-archive-keyring.gpg
+
 need_engine_packages() {
   local missing=()
   has dockerd && has containerd || missing+=(docker.io)
@@ -170,8 +172,10 @@ need_openapi_generator() {
 unpack_packages() {
   local package options=(-o "Dir::State::Lists=$PWD/lists" -o "Dir::Etc::SourceList=$PWD/list" -o Dir::Etc::SourceParts=-
     -o "Dir::Cache=$PWD/cache" -o APT::Sandbox::User=root -o Acquire::Retries=2 -o Acquire::http::Timeout=20)
+  # Ubuntu does not install Debian's keys by itself.
+  [[ -e $DEBIAN_KEYRING ]] || install_packages debian-archive-keyring >&2
   mkdir -p lists/partial cache/archives/partial root
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${DEBIAN_MIRROR-http://deb.debian.org/debian} $1 main" >list
+  echo "deb [signed-by=$DEBIAN_KEYRING] ${DEBIAN_MIRROR-http://deb.debian.org/debian} $1 main" >list
   apt-get "${options[@]}" update && apt-get "${options[@]}" download "${@:2}" || return 1
   for package in *.deb; do
     dpkg -x "$package" root || return 1

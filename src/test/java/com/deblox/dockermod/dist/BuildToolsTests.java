@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests how {@code script/lab/packages.sh} gets the JDK and Node.js, with a fake apt.
+ * Tests how the lab gets the JDK, Node.js and compose, with a fake apt.
  */
 @EnabledOnOs(OS.LINUX)
 class BuildToolsTests {
@@ -35,6 +35,7 @@ class BuildToolsTests {
 			set -euo pipefail
 			source script/lab/basics.sh
 			source script/lab/packages.sh
+			source script/lab/docker.sh
 			cd "$CLONE"
 			has() { [[ $1 == apt-get ]]; }
 			apt-get() { echo "${*: -1}" >>calls && cp mirror lists; }
@@ -94,6 +95,33 @@ class BuildToolsTests {
 		assertThat(calls()).isEmpty();
 		assertThat(run("need_node", ROOT).status()).isZero();
 		assertThat(calls()).containsExactly("install nodejs npm");
+	}
+
+	@Test
+	void unpackPackagesWhenMachineLacksDebiansKeysInstallsThemFirst() throws Exception {
+		Ended run = run("""
+				rm lists
+				dpkg() { :; }
+				DEBIAN_KEYRING=debian-archive-keyring
+				unpack_packages sid first
+				unpack_packages sid second
+				""", ROOT);
+		assertThat(run.status()).as(run.said()).isZero();
+		assertThat(calls()).containsExactly("install debian-archive-keyring", "update", "first", "update", "second");
+	}
+
+	@Test
+	void composeIsTheDownloadedOneOrTheMachinesOrOneThatIsInstalledLater() throws Exception {
+		Ended run = run("""
+				DOCKERS=cache DOCKER_FOLDER=config PLUGIN_FOLDERS=(manual packaged)
+				link() { make_docker_config; readlink config/cli-plugins; }
+				link
+				install -D script/jdk manual/docker-compose
+				link
+				mkdir -p cache/sid/usr/libexec/docker/cli-plugins
+				link
+				""", ROOT);
+		assertThat(run).isEqualTo(new Ended(0, "packaged\nmanual\ncache/sid/usr/libexec/docker/cli-plugins"));
 	}
 
 	/** Bash takes {@code EUID} from its environment. */
