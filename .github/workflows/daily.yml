@@ -37,6 +37,12 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      # Traefik and several versions of compose come from conda-forge
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
       - run: script/test release ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v5
