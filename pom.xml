@@ -612,7 +612,7 @@
 						</goals>
 						<configuration>
 							<skip>${package.skip}</skip>
-							<controlDir>src/main/deb/control</controlDir>
+							<controlDir>${project.build.directory}/package-control</controlDir>
 							<deb>[[buildDir]]/dockermod_${build.version}_${deb.arch}.deb</deb>
 							<changesEnabled>false</changesEnabled>
 							<attach>false</attach>
