@@ -176,14 +176,6 @@ public final class ComposeModel {
 		return services;
 	}
 
-	public static String text(JsonNode value) {
-		return ComposeText.of(value);
-	}
-
-	public static long replicas(JsonNode service) {
-		return new ComposeService("", service).replicas();
-	}
-
 	/**
 	 * Whether a file of the project holds variables, or is the source of a secret. A
 	 * mounted file such as {@code envoy.yaml} is neither, and its container must be able
@@ -192,7 +184,7 @@ public final class ComposeModel {
 	public boolean isSecret(String name) {
 		boolean isMounted = mounts().anyMatch((mount) -> mount.source().endsWith("/" + name));
 		return ENV_FILE.matcher(name).find() || (name.contains("env") && !isMounted)
-				|| all("secrets").anyMatch((secret) -> text(secret.path("file")).endsWith("/" + name));
+				|| all("secrets").anyMatch((secret) -> ComposeText.of(secret.path("file")).endsWith("/" + name));
 	}
 
 	public List<String> images() {
@@ -202,7 +194,7 @@ public final class ComposeModel {
 	/** Compose names the image that it builds after the project and the service. */
 	public String imageOf(String service) {
 		JsonNode image = entry("services", service).path("image");
-		return image.isString() ? text(image) : this.project + "-" + service;
+		return image.isString() ? ComposeText.of(image) : this.project + "-" + service;
 	}
 
 	public List<Dependency> dependencies(String service) {
@@ -236,7 +228,7 @@ public final class ComposeModel {
 			.put("scale", 0)
 			.putObject("networks");
 		this.json.path("networks").forEachEntry((key, network) -> {
-			if (names.contains(text(network.path("name")))) {
+			if (names.contains(ComposeText.of(network.path("name")))) {
 				model.withObjectProperty("networks").set(key, network);
 				used.putNull(key);
 			}
@@ -307,7 +299,7 @@ public final class ComposeModel {
 	 * Returns the variables that hold configs and secrets. The model lacks their values.
 	 */
 	Set<String> neededVariables() {
-		return fromVariables().map((each) -> text(each.path("environment"))).collect(Collectors.toSet());
+		return fromVariables().map((each) -> ComposeText.of(each.path("environment"))).collect(Collectors.toSet());
 	}
 
 	/**
@@ -317,7 +309,7 @@ public final class ComposeModel {
 	void setVariables(Map<String, String> values) {
 		fromVariables().forEach((each) -> {
 			String name = ComposeProgram.VALUE + this.variables.size();
-			this.variables.put(name, values.getOrDefault(text(each.path("environment")), ""));
+			this.variables.put(name, values.getOrDefault(ComposeText.of(each.path("environment")), ""));
 			each.put("environment", name).remove("content");
 		});
 	}
@@ -358,7 +350,7 @@ public final class ComposeModel {
 		// the services keep their profiles, because compose before 2.30.2 hashes them
 		all("services").flatMap((service) -> service.path("profiles").valueStream().limit(1))
 			.distinct()
-			.forEach((profile) -> arguments.add("--profile=" + text(profile)));
+			.forEach((profile) -> arguments.add("--profile=" + ComposeText.of(profile)));
 		arguments.addAll(List.of(words));
 		this.secrets.mark(input);
 		Map<String, String> values = this.secrets.reveal(this.variables);

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.compose;
 
 import com.deblox.dockermod.base.docker.MountFeature;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.NetworkDefinition;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -30,7 +31,7 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 	}
 
 	private boolean spans(JsonNode network) {
-		String name = ComposeModel.text(network.path("name"));
+		String name = ComposeText.of(network.path("name"));
 		return network.path("labels").path(Labels.PLACEMENT).asString("").equals(Labels.SPREAD)
 				|| this.resources.networks().stream().anyMatch((entry) -> {
 					NetworkDefinition definition = entry.network();

@@ -69,7 +69,7 @@ public final class IsolatedModel {
 		Map<String, String> names = new TreeMap<>();
 		this.model.path("volumes")
 			.forEachEntry((key, volume) -> names.put(key,
-					volume.has("name") ? ComposeModel.text(volume.path("name")) : this.original + "_" + key));
+					volume.has("name") ? ComposeText.of(volume.path("name")) : this.original + "_" + key));
 		names.keySet().removeIf((key) -> !folderOf(key).isEmpty() || isTmpfs(this.model.path("volumes").path(key)));
 		return names;
 	}
@@ -113,7 +113,7 @@ public final class IsolatedModel {
 			network.putObject("labels").put(Labels.PLACEMENT, "asked-node");
 		});
 		List.of("configs", "secrets").forEach((section) -> this.model.withObjectProperty(section).removeIf((entry) -> {
-			String stored = entry.has("file") ? this.sources.stored(ComposeModel.text(entry.path("file"))) : null;
+			String stored = entry.has("file") ? this.sources.stored(ComposeText.of(entry.path("file"))) : null;
 			if (stored != null) {
 				((ObjectNode) entry).put("file", stored.replace("$", "$$"));
 			}
@@ -205,15 +205,15 @@ public final class IsolatedModel {
 	private void mount(String name, ObjectNode service) {
 		ArrayNode mounts = service.withArrayProperty("volumes");
 		mounts.removeIf((mount) -> {
-			String source = ComposeModel.text(mount.path("source"));
+			String source = ComposeText.of(mount.path("source"));
 			String folder = mount.path("type").asString("").equals("bind") ? source : folderOf(source);
 			return !folder.isEmpty() && !redirect(name, (ObjectNode) mount,
-					UnixPaths.clean(folder + "/" + ComposeModel.text(mount.at("/volume/subpath"))));
+					UnixPaths.clean(folder + "/" + ComposeText.of(mount.at("/volume/subpath"))));
 		});
 		Map.of("configs", "/", "secrets", "/run/secrets/").forEach((section, folder) -> {
 			service.withArrayProperty(section).removeIf((use) -> {
 				String key = use.path("source").asString("");
-				String file = ComposeModel.text(this.model.path(section).path(key).path("file"));
+				String file = ComposeText.of(this.model.path(section).path(key).path("file"));
 				String target = use.path("target").asString(key);
 				ObjectNode mount = mounts.objectNode()
 					.put("target", target.startsWith("/") ? target : folder + target)

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -148,7 +149,7 @@ public final class ModelLoader {
 				.filter(VARIABLE.asMatchPredicate())
 				.forEach((name) -> asked.put(name, "${" + name + "?set it in .env}"));
 			json(config(file.toString(), "--format=json")).at("/services/secrets/environment")
-				.forEachEntry((name, value) -> values.put(name, ComposeModel.text(value)));
+				.forEachEntry((name, value) -> values.put(name, ComposeText.of(value)));
 		}
 		return values;
 	}

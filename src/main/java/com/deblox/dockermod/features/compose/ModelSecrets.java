@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.secrets.Secret;
@@ -65,7 +66,7 @@ public final class ModelSecrets {
 	 * a service uses it.
 	 */
 	@Nullable Secret useFile(String service, String key, JsonNode entry) {
-		String variable = ComposeModel.text(entry.path("environment"));
+		String variable = ComposeText.of(entry.path("environment"));
 		if (entry.path("external").asBoolean(false)) {
 			return use(service, entry.path("name").asString(key));
 		}

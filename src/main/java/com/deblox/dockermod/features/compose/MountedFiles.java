@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -194,7 +195,7 @@ final class MountedFiles {
 			this.secrets.put(name, secret.id());
 			return new Use(service, name, "", mount, false);
 		}
-		return use(service, ComposeModel.text(this.model.entry(section, name).path("file")), mount, false);
+		return use(service, ComposeText.of(this.model.entry(section, name).path("file")), mount, false);
 	}
 
 	private @Nullable Use use(String service, String source, ObjectNode entry, boolean isWritable) {

@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -19,7 +20,6 @@ import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -37,10 +37,10 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 	public List<NodeName> hostsFor(JsonNode service, NodeName home, RequestContext context) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		service.path("environment")
-			.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeModel.text(value)));
+			.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeText.of(value)));
 		service.path("labels").forEachEntry((key, value) -> {
 			if (key.startsWith("com.docker.swarm.")) {
-				spec.withObjectProperty("Labels").put(key, ComposeModel.text(value));
+				spec.withObjectProperty("Labels").put(key, ComposeText.of(value));
 			}
 		});
 		// a folder ties it to that host unless a rule forbids that, as a home does

@@ -18,9 +18,9 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.SiteLabels;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -167,7 +167,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, SiteRisks risks) implements
 		return image.isMissing() ? null
 				: Stream
 					.of(image.config().path("ExposedPorts").propertyNames().stream(),
-							service.path("expose").valueStream().map(ComposeModel::text),
+							service.path("expose").valueStream().map(ComposeText::of),
 							service
 								.path("ports")
 								.valueStream()

@@ -27,6 +27,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -37,7 +38,6 @@ import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.features.backups.ShopData;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.files.HostFolders;
@@ -269,7 +269,7 @@ final class DeployHost implements Engine {
 					.filter((one) -> command.arguments().contains("up")
 							&& scale.map((words) -> words[1].equals(one.getKey())).orElse(true))
 					.forEach((one) -> up(one.getKey(), one.getValue(), scale.map((words) -> Long.parseLong(words[2]))
-						.orElse(ComposeModel.replicas(one.getValue())), client));
+						.orElse(new ComposeService(one.getKey(), one.getValue()).replicas()), client));
 				return null;
 			}
 			catch (DaemonError | EngineException ex) {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.archive.SavedVolume;
+import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -50,12 +51,11 @@ public record DataMount(String node, String container, String service, String pa
 
 	/** A folder that is not among the service's volumes is a config or a secret. */
 	boolean isReadOnlyIn(ComposeModel model) {
-		return model.entry("services", this.service)
-			.path("volumes")
-			.valueStream()
-			.filter((mount) -> UnixPaths.clean(ComposeModel.text(mount.path("target"))).equals(this.path))
+		return model.service(this.service)
+			.mounts()
+			.filter((mount) -> mount.destination().equals(this.path))
 			.findFirst()
-			.map((mount) -> mount.path("read_only").asBoolean(false))
+			.map(ComposeMount::isReadOnly)
 			.orElse(isFolder());
 	}
 

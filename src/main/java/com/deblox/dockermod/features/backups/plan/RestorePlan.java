@@ -22,16 +22,15 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.backups.databases.DumpCommands;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -263,9 +262,9 @@ public final class RestorePlan {
 	}
 
 	private boolean starts(SavedContainer container) {
-		JsonNode service = this.deploy.model().entry("services", container.service());
-		return service.isObject() && (this.hosts.current(container).isPresent()
-				|| LongStream.rangeClosed(1, ComposeModel.replicas(service))
+		ComposeService service = this.deploy.model().service(container.service());
+		return service.exists()
+				&& (this.hosts.current(container).isPresent() || LongStream.rangeClosed(1, service.replicas())
 					.anyMatch((number) -> String.valueOf(number).equals(container.number())));
 	}
 

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -15,8 +17,6 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.backups.databases.DatabasePaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.deblox.dockermod.features.compose.ServiceVariables;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Compares a container with its service in the compose files, from which a restore
@@ -26,11 +26,11 @@ import tools.jackson.databind.JsonNode;
 record ConfigDrift(ComposeModel model, ContainerDetails container) {
 
 	Optional<String> describe() {
-		JsonNode service = this.model.entry("services", this.container.label(Labels.SERVICE));
+		ComposeService service = this.model.service(this.container.label(Labels.SERVICE));
 		String differences = Stream.concat(variables(service), mounts(service))
 			.sorted()
 			.collect(Collectors.joining(", "));
-		return (differences.isEmpty() || !service.isObject()) ? Optional.empty() : Optional.of("The service "
+		return (differences.isEmpty() || !service.exists()) ? Optional.empty() : Optional.of("The service "
 				+ this.container.label(Labels.SERVICE) + " ran with other settings than its compose files have ("
 				+ differences
 				+ "), and a restore has only the files: write the right values into them or into .env, and deploy the project.");
@@ -40,14 +40,14 @@ record ConfigDrift(ComposeModel model, ContainerDetails container) {
 	 * The node takes the rules of the placement, such as {@code constraint:node}, out of
 	 * the variables.
 	 */
-	private Stream<String> variables(JsonNode service) {
+	private Stream<String> variables(ComposeService service) {
 		Map<String, String> had = new HashMap<>();
 		new CreateRequest(this.container.config()).env()
 			.stream()
 			.map((entry) -> entry.split("=", 2))
 			.filter((entry) -> entry.length > 1)
 			.forEach((entry) -> had.put(entry[0], entry[1]));
-		return ServiceVariables.of(service)
+		return service.environment()
 			.entrySet()
 			.stream()
 			.filter((wanted) -> !wanted.getKey().contains(":")
@@ -60,12 +60,12 @@ record ConfigDrift(ComposeModel model, ContainerDetails container) {
 	}
 
 	/** Only the mounts that can have data count, and not those of configs and secrets. */
-	private Stream<String> mounts(JsonNode service) {
+	private Stream<String> mounts(ComposeService service) {
 		Map<String, String> sources = new HashMap<>();
-		for (JsonNode mount : service.path("volumes")) {
-			String source = ComposeModel.text(mount.path("source"));
-			sources.put(UnixPaths.clean(ComposeModel.text(mount.path("target"))), source.startsWith("/")
-					? UnixPaths.clean(source) : ComposeModel.text(this.model.entry("volumes", source).path("name")));
+		for (ComposeMount mount : service.mounts().toList()) {
+			String source = mount.source();
+			sources.put(mount.destination(),
+					source.startsWith("/") ? UnixPaths.clean(source) : this.model.volume(source).name());
 		}
 		return this.container.mounts()
 			.filter((mount) -> DatabasePaths.isStorage(mount) && !DockerFormat.isId(mount.name())

@@ -16,6 +16,9 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -89,9 +92,10 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 		}
 		findDrift(id, files, inspect(plans), context).forEach(drift);
 		List<String> errors = new ArrayList<>();
-		model.services().forEach((name, service) -> {
+		model.allServices().forEach((service) -> {
+			String name = service.name();
 			int count = Collections.frequency(replicas, name);
-			if (count >= ComposeModel.replicas(service) || isUndeployed(name, count, deployed)) {
+			if (count >= service.replicas() || isUndeployed(name, count, deployed)) {
 				return;
 			}
 			List<String> missing = new ArrayList<>(
@@ -103,7 +107,7 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 			}
 			if (!missing.isEmpty()) {
 				errors.add("The backup lacks " + String.join(", ", missing) + " of the service " + name + ", which has "
-						+ count + " of " + ComposeModel.replicas(service)
+						+ count + " of " + service.replicas()
 						+ " containers. If its host is gone, restore an earlier backup. Otherwise, deploy the project with the services that it should have.");
 			}
 		});
@@ -182,14 +186,13 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 
 	private List<String> findUnsaved(ComposeModel model, String name, SavedProject files, MoveOrder order,
 			Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
-		JsonNode service = model.entry("services", name);
+		ComposeService service = model.service(name);
 		List<String> missing = new ArrayList<>(
-				service.path("labels").has(Labels.DUMP) ? List.of("the dump") : List.of());
-		List<String> left = DatabasePaths.split(ComposeModel.text(service.path("labels").path(Labels.BACKUP_LEAVE)));
-		for (JsonNode mount : service.path("volumes")) {
-			String source = left.contains(UnixPaths.clean(ComposeModel.text(mount.path("target")))) ? ""
-					: sourceOf(model, mount);
-			boolean isWrittenFolder = source.startsWith("/") && !mount.path("read_only").asBoolean(false);
+				service.labels().containsKey(Labels.DUMP) ? List.of("the dump") : List.of());
+		List<String> left = DatabasePaths.split(service.label(Labels.BACKUP_LEAVE));
+		for (ComposeMount mount : service.mounts().toList()) {
+			String source = left.contains(mount.destination()) ? "" : sourceOf(model, mount);
+			boolean isWrittenFolder = source.startsWith("/") && !mount.isReadOnly();
 			if (!source.isEmpty() && !files.carries(source) && !UnixPaths.isIn(source, order.leave())
 					&& plans.entrySet()
 						.stream()
@@ -219,32 +222,22 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	}
 
 	/** Returns the named volume or the folder with a mount's data, or an empty string. */
-	private static String sourceOf(ComposeModel model, JsonNode mount) {
-		String source = ComposeModel.text(mount.path("source"));
-		if (mount.path("type").asString("").equals("bind")) {
+	private static String sourceOf(ComposeModel model, ComposeMount mount) {
+		String source = mount.source();
+		if (mount.isBind()) {
 			String path = UnixPaths.clean(source);
-			return (HostPaths.isOfHost(path)
-					|| (HostPaths.isOfSystem(path) && mount.path("read_only").asBoolean(false))) ? "" : path;
+			return (HostPaths.isOfHost(path) || (HostPaths.isOfSystem(path) && mount.isReadOnly())) ? "" : path;
 		}
-		JsonNode volume = model.entry("volumes", source);
-		JsonNode options = volume.path("driver_opts");
-		return options.path("type").asString("").equals("tmpfs") ? "" : ComposeModel
-			.text(options.path("o").asString("").contains("bind") ? options.path("device") : volume.path("name"));
+		ComposeVolume volume = model.volume(source);
+		return volume.isTmpfs() ? "" : volume.folder().orElseGet(volume::name);
 	}
 
-	private boolean hasAnonymousVolume(JsonNode service, String image) {
-		List<String> targets = service.path("volumes")
-			.findValuesAsString("target")
+	private boolean hasAnonymousVolume(ComposeService service, String image) {
+		List<String> targets = service.mounts().map(ComposeMount::destination).toList();
+		return service.mounts().anyMatch((mount) -> mount.isVolume() && !mount.hasSource()) || this.images.find(image)
 			.stream()
-			.map(UnixPaths::clean)
-			.toList();
-		return service.path("volumes")
-			.valueStream()
-			.anyMatch((mount) -> mount.path("type").asString("").equals("volume") && !mount.has("source"))
-				|| this.images.find(image)
-					.stream()
-					.flatMap((one) -> one.volumePaths().stream())
-					.anyMatch((path) -> !targets.contains(UnixPaths.clean(path)));
+			.flatMap((one) -> one.volumePaths().stream())
+			.anyMatch((path) -> !targets.contains(UnixPaths.clean(path)));
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.TreeSet;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.features.compose.ServiceVariables;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
@@ -53,7 +52,7 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 	private List<String> compare(String service, ContainerSummary row, Set<String> unset, RequestContext context) {
 		JsonNode settings = this.plan.model().entry("services", service);
 		// a value that the file itself spells as empty is meant so
-		boolean mayBeEmptied = ServiceVariables.of(settings).containsValue("")
+		boolean mayBeEmptied = this.plan.model().service(service).environment().containsValue("")
 				&& (!unset.isEmpty() || settings.path("environment").valueStream().anyMatch(JsonNode::isNull));
 		Set<String> moved = new TreeSet<>(this.secrets.of(this.project.owner(), this.project.name()).keySet());
 		moved.removeAll(this.plan.model().secrets().versions(service).keySet());

@@ -6,6 +6,7 @@ import java.util.List;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -42,7 +43,7 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 		keys.stream()
 			.map((key) -> model.entry(kind, key))
 			.filter((one) -> one.path("external").asBoolean(false))
-			.map((one) -> ComposeModel.text(one.path("name")))
+			.map((one) -> ComposeText.of(one.path("name")))
 			.filter((name) -> model.files().stream().noneMatch((file) -> file.volume().equals(name))
 					&& !this.containers.has(kind, name, this.context))
 			.forEach((name) -> this.plan.findings()

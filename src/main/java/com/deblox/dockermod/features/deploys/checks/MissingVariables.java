@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.features.compose.ServiceVariables;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +39,7 @@ final class MissingVariables {
 	 */
 	MissingVariables(String service, JsonNode settings, ContainerDetails container, ImageDetails image) {
 		this.service = service;
-		this.wanted = ServiceVariables.of(settings);
+		this.wanted = new ComposeService(service, settings).environment();
 		List<String> ofImage = new CreateRequest(image.config()).env();
 		for (String entry : new CreateRequest(container.config()).env()) {
 			String[] parts = entry.split("=", 2);
@@ -73,7 +73,7 @@ final class MissingVariables {
 	 */
 	void report(@Nullable JsonNode saved, Set<String> unset, Findings findings) {
 		if (saved != null) {
-			Map<String, String> before = ServiceVariables.of(saved);
+			Map<String, String> before = new ComposeService(this.service, saved).environment();
 			List.of(this.missing, this.different)
 				.forEach((names) -> names.removeIf((name) -> !Objects.equals(before.get(name), this.wanted.get(name))));
 		}

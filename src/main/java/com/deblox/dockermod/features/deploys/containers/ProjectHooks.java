@@ -14,10 +14,10 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
@@ -95,13 +95,13 @@ public record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore s
 	private static List<JsonNode> execs(JsonNode hooks) {
 		return hooks.valueStream().<JsonNode>map((hook) -> {
 			ObjectNode exec = JsonNodeFactory.instance.objectNode()
-				.put("User", ComposeModel.text(hook.path("user")))
-				.put("WorkingDir", ComposeModel.text(hook.path("working_dir")))
+				.put("User", ComposeText.of(hook.path("user")))
+				.put("WorkingDir", ComposeText.of(hook.path("working_dir")))
 				.put("Privileged", hook.path("privileged").asBoolean(false));
-			hook.path("command").forEach((word) -> exec.withArrayProperty("Cmd").add(ComposeModel.text(word)));
+			hook.path("command").forEach((word) -> exec.withArrayProperty("Cmd").add(ComposeText.of(word)));
 			hook.path("environment")
 				.forEachEntry((key, value) -> exec.withArrayProperty("Env")
-					.add(value.isNull() ? key : key + "=" + ComposeModel.text(value)));
+					.add(value.isNull() ? key : key + "=" + ComposeText.of(value)));
 			return exec;
 		}).toList();
 	}

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -128,7 +129,7 @@ public final class ComposePlan {
 	}
 
 	private boolean lacks(List<String> present, String section, Stream<String> keys) {
-		return keys.map((key) -> ComposeModel.text(this.model.entry(section, key).path("name")))
+		return keys.map((key) -> ComposeText.of(this.model.entry(section, key).path("name")))
 			.anyMatch((name) -> !name.isEmpty() && !present.contains(name));
 	}
 

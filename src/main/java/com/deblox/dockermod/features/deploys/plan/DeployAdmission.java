@@ -17,11 +17,11 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.rights.ComposeSubstitutes;
 import com.deblox.dockermod.core.rights.RightsFilter;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Order;
 import com.deblox.dockermod.features.limits.ClusterUsage;
@@ -145,7 +145,7 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 		return goal.model()
 			.all(section)
 			.filter((one) -> !one.path("external").asBoolean(false) && !one.path("labels").has(Caller.OWNER))
-			.map((one) -> ComposeModel.text(one.path("name")));
+			.map((one) -> ComposeText.of(one.path("name")));
 	}
 
 	private void checkRights(Goal goal, String name, ImageDetails image, RequestContext context) {

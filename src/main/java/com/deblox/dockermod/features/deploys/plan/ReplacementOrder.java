@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.StaticProxies;
@@ -129,7 +130,7 @@ public record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps
 	/** Whether something that both versions define under one name differs. */
 	private static boolean changesRouter(ContainerSummary old, JsonNode service) {
 		Map<String, Set<String>> before = definitions(old.labels(), (value) -> value.asString(""));
-		return definitions(service.path("labels"), ComposeModel::text).entrySet()
+		return definitions(service.path("labels"), ComposeText::of).entrySet()
 			.stream()
 			.anyMatch((one) -> !before.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
 	}

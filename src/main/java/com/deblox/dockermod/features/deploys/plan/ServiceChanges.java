@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -99,7 +100,7 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 				service.json()
 					.path(ProjectHooks.PRE_START)
 					.valueStream()
-					.map((hook) -> ComposeModel.text(hook.path("image"))));
+					.map((hook) -> ComposeText.of(hook.path("image"))));
 	}
 
 	private Optional<Deploy> last() {
