@@ -87,9 +87,7 @@ final class CallerEntryPoint implements AuthenticationEntryPoint {
 			delayIfFrequent();
 		}
 		this.refused.count(wrong ? RefusedCallers.Reason.WRONG_TOKEN : RefusedCallers.Reason.NO_TOKEN);
-		if (ex instanceof CallerAuthenticationManager.EndedTokenException) {
-			response.setHeader(ErrorCause.HEADER, ErrorCause.ENDED_TOKEN.name());
-		}
+		nameCause(response, ex);
 		if (!ofPage && !isScript(request)) {
 			// makes a browser prompt for a password
 			response.setHeader("WWW-Authenticate", "Basic realm=\"DockerMod\"");
@@ -98,6 +96,12 @@ final class CallerEntryPoint implements AuthenticationEntryPoint {
 				((wrong || ex instanceof CredentialsExpiredException) ? ex.getMessage()
 						: (local != null) ? local.reason() + ": " : "Credentials are missing: ")
 						+ (ofPage ? SIGN_IN : this.remedy) + (wrong ? "" : adviceForBuilds(request)));
+	}
+
+	private static void nameCause(HttpServletResponse response, AuthenticationException refusal) {
+		if (refusal instanceof CallerAuthenticationManager.EndedTokenException) {
+			response.setHeader(ErrorCause.HEADER, ErrorCause.ENDED_TOKEN.name());
+		}
 	}
 
 	/** The client of a build may have a token already, which buildx does not send. */

@@ -151,6 +151,7 @@ final class ShopRestore {
 		assertThat(this.shop.node.all()).as(when).isEmpty();
 	}
 
+	/** The option of the restore, and what it meets. */
 	enum Kind {
 
 		START,
