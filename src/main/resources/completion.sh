@@ -61,7 +61,7 @@ _dockermod_names() {
         *[!A-Za-z0-9_./-]*) return ;;
       esac
       _dockermod_get "/cluster/containers?limit=1000&name=${2##*/}" | grep -o '"dockerInstance":"[^"]*","name":"[^"]*"' |
-        cut -d '"' -f 4,8 --output-delimiter / | if [ "$2" = "${2#*/}" ]; then cut -d / -f 2; else cat; fi
+        cut -d '"' -f 4,8 | tr '"' / | if [ "$2" = "${2#*/}" ]; then cut -d / -f 2; else cat; fi
       ;;
     PROJECT)
       _dockermod_get '/cluster/containers?limit=1000&label=com.docker.compose.project' |
