@@ -108,10 +108,16 @@ public record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, R
 
 	/** Reports the images that a restore could get nowhere, without a pull. */
 	public void preview(RestoreRun run) {
+		List<String> hollow = run.manifest()
+			.images()
+			.stream()
+			.filter((id) -> !ImageFiles.isWhole(id, run.unpacked()))
+			.toList();
 		run.request()
 			.containers()
 			.stream()
-			.filter((one) -> !one.imageId().isEmpty() && one.digests().isEmpty() && !isSaved(one, run)
+			.filter((one) -> !one.imageId().isEmpty()
+					&& (isSaved(one, run) ? hollow.contains(one.imageId()) : one.digests().isEmpty())
 					&& find(one.imageId()).isEmpty())
 			.forEach((one) -> run.report().fail(lost(one)));
 	}

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups.images;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +88,17 @@ public final class ImageFiles extends ProducedStream {
 	static String load(String id, UnpackedArchive unpacked) {
 		try (HelperCommand tar = unpacked.openPieces(tree(id))) {
 			return load(new CheckedImageArchive(tar), unpacked.host());
+		}
+	}
+
+	/** Whether an image of the archive has all its layers. */
+	static boolean isWhole(String id, UnpackedArchive unpacked) {
+		try (HelperCommand tar = unpacked.openPieces(tree(id))) {
+			new CheckedImageArchive(tar).transferTo(OutputStream.nullOutputStream());
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
 		}
 	}
 
