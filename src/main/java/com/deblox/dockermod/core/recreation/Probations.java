@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ExecDetails;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public final class Probations {
 
 	private final Map<String, Probation> open = new ConcurrentHashMap<>();
+
+	/**
+	 * Whether the services that wait for a service's first container also wait for its
+	 * probation. A new database sets up its files with a temporary server, which passes
+	 * the usual checks, such as {@code pg_isready}.
+	 */
+	public static boolean maySetUpData(ContainerView first) {
+		return first.mounts().anyMatch(MountPoint::isWritable);
+	}
 
 	/** Whether a container has passed an early check, and not yet the second one. */
 	public boolean isOpen(String id) {

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.recreation.Probations;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ServiceHealth;
@@ -328,6 +329,12 @@ final class ServiceRollout {
 			}
 		}
 		this.state.awaitHealthy(ids);
+		if (this.step.is(Action.CREATE) && ids.stream()
+			.filter(this.state::isOnProbation)
+			.map(this.client::inspect)
+			.anyMatch(Probations::maySetUpData)) {
+			this.state.await(ids);
+		}
 	}
 
 }

@@ -21,9 +21,13 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.recreation.EarlyChecks;
+import com.deblox.dockermod.core.recreation.Probations;
+import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ServiceHealth;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -50,6 +54,9 @@ public final class WholeStart {
 
 	/** The hosts of the new containers, which the index may not show yet. */
 	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
+
+	/** The containers whose probation another one has waited for. */
+	private final Set<String> awaited = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean isRefused;
 
@@ -135,6 +142,9 @@ public final class WholeStart {
 	 */
 	private EngineResponse pass(EngineRequest request, Engine next) {
 		try {
+			if (request.operation().name().equals("POST /containers/{id}/start")) {
+				awaitDependencies(request.path().containerReference());
+			}
 			boolean isCreate = request.operation().name().equals("POST /containers/create");
 			EngineResponse response = next.execute(isCreate ? complete(request)
 				.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id()))) : request);
@@ -152,6 +162,33 @@ public final class WholeStart {
 			}
 			throw ex;
 		}
+	}
+
+	/**
+	 * Compose has waited only for their first check. The wait at the end reports a
+	 * failure.
+	 */
+	private void awaitDependencies(String id) {
+		ComposeModel model = this.run.model();
+		if (model.services().keySet().stream().noneMatch((service) -> model.isNeeded(service, Dependency.HEALTHY))) {
+			return;
+		}
+		EngineClient client = this.containers.client(this.run.context());
+		List<String> needed = model.dependencies(client.inspect(id).label(Labels.SERVICE))
+			.stream()
+			.filter((one) -> one.condition().equals(Dependency.HEALTHY))
+			.map(Dependency::service)
+			.toList();
+		if (needed.isEmpty()) {
+			return;
+		}
+		Concurrently.forEach(listStarted().stream()
+			.filter((row) -> needed.contains(row.label(Labels.SERVICE)) && Probations.maySetUpData(row)
+					&& !this.awaited.contains(row.id()))
+			.toList(), (row) -> {
+				var _ = new StartupCheck(client).findFailure(row.id(), Integer.MAX_VALUE, ServiceHealth.LIMIT);
+				this.awaited.add(row.id());
+			});
 	}
 
 	/** Whether a host has not answered compose. */

@@ -94,6 +94,30 @@ class EarlyChecksLabTests extends LabTests {
 		assertThat(times()).isEqualTo("5 5 5");
 	}
 
+	@Test
+	void serviceThatWaitsForNewDataDoesNotMeetATemporaryServer() throws IOException {
+		String pair = """
+				  db#:
+				    image: busybox
+				    command: sleep 1000
+				    stop_signal: SIGKILL
+				    volumes: [/data]
+				    healthcheck: {test: '[ ! -e /seen ] || touch /data/checked-again; touch /seen', interval: 1h}
+				  app#:
+				    image: busybox
+				    command: [sh, -c, 'test -e /data/checked-again && sleep 1000']
+				    stop_signal: SIGKILL
+				    volumes_from: [db#]
+				    depends_on: {db#: {condition: service_healthy}}
+				""";
+		String first = "services:\n" + pair.replace("#", "1");
+		for (String file : List.of(first, first + pair.replace("#", "2"))) {
+			this.shop.write("compose.yaml", file);
+			this.shop.deploy();
+		}
+		assertThat(DeployLab.containers()).hasSize(4).allMatch((one) -> one.endsWith("running"));
+	}
+
 	private String fail(String command) throws IOException {
 		this.shop.write(".env", "THEN='" + command + "'\n");
 		Dockermod deploy = this.shop.tryDeploy();
