@@ -226,12 +226,11 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		catch (CommandException ex) {
 			// a file that is not sent can be the cause
-			throw new CommandException(ex.status(), Stream
-				.of(problems.stream(),
-						files.leftOut().filter((line) -> String.valueOf(ex.getMessage()).contains("mount")).stream(),
-						Stream.ofNullable(ex.getMessage()))
-				.flatMap(Function.identity())
-				.collect(Collectors.joining("\n")), ex);
+			throw new CommandException(ex.status(),
+					Stream.of(problems.stream(), files.leftOut().stream(), Stream.ofNullable(ex.getMessage()))
+						.flatMap(Function.identity())
+						.collect(Collectors.joining("\n")),
+					ex);
 		}
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		if (!preview.has("readsHostFiles")) {
