@@ -209,7 +209,7 @@ def events(sleepers):
     assert sorted(seen) == sorted(container.id for container in sleepers), seen
     stream.close()
     past = list(client.events(decode=True, since=since, until=time.time(), filters={"event": "kill"}))
-    assert [event["id"] for event in past] == [container.id for container in sleepers], past
+    assert [event["Actor"]["ID"] for event in past] == [container.id for container in sleepers], past
 
 
 def errors(sleepers):
