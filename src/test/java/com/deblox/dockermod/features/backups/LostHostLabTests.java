@@ -35,17 +35,17 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		breaks("kill-host", "node3");
 		await(60).until(() -> node1.stateOf("node3").equals("lost"));
 		for (String host : List.of("node1", "node2")) {
-			MoveLab.onDaemon(host, "images -q wiki-web")
+			MoveLab.onDaemon(host, "images -q blog-web")
 				.lines()
 				.distinct()
 				.forEach((id) -> MoveLab.onDaemon(host, "rmi -f " + id));
 		}
-		FileSystemUtils.deleteRecursively(this.folder.resolve("wiki"));
+		FileSystemUtils.deleteRecursively(this.folder.resolve("blog"));
 		try {
 			dockermod(0, "unregister", "node3");
 
 			dockermod(0, "restore", built, "--start");
-			assertThat(sh("wiki-web-1", "echo $VERSION $WORD $(cat /d/rows)")).isEqualTo("1 ran pages");
+			assertThat(sh("blog-web-1", "echo $VERSION $WORD $(cat /d/rows)")).isEqualTo("1 ran pages");
 
 			assertThat(dockermod(1, "restore", ofUser, "--start").err()).contains("--successor");
 			dockermod(0, "unregister", "node3", "--successor", "node2");
@@ -193,10 +193,10 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 
 	private String backUpBuiltProjectAfterAnEdit() throws IOException {
 		String compose = "services: {web: {build: ., IDLE, environment: [WORD=%s], volumes: ['./pages:/d']}}";
-		deploy(0, "node3", write("wiki", 1, compose.formatted("ran")));
-		sh("wiki-web-1", "echo pages >/d/rows");
-		write("wiki", 2, compose.formatted("edited"));
-		return backUp("wiki");
+		deploy(0, "node3", write("blog", 1, compose.formatted("ran")));
+		sh("blog-web-1", "echo pages >/d/rows");
+		write("blog", 2, compose.formatted("edited"));
+		return backUp("blog");
 	}
 
 	private String backUpProjectOf(Person user) {
