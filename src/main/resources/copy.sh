@@ -12,6 +12,8 @@ mkdir -p "$LISTS"
 # Access lists are extended attributes, too. The label of SELinux belongs to the host.
 TAR=(tar --numeric-owner --xattrs '--xattrs-include=*' --xattrs-exclude=security.selinux --blocking-factor=128)
 CREATE=("${TAR[@]}" --create --file=- --format=posix --sparse --warning=no-file-ignored)
+# Equal files must give equal bytes, or restic stores them again. A read changes the atime, and the chown of an entrypoint the ctime.
+STABLE=(--sort=name '--pax-option=exthdr.name=%d/PaxHeaders/%f,delete=atime,delete=ctime')
 EXTRACT=("${TAR[@]}" --extract --file=- --preserve-permissions --same-owner --delay-directory-restore --warning=no-timestamp)
 
 # probe SECONDS TREE... prints the free bytes of the current folder. For each tree, it then prints: type, identity, whether it has
@@ -238,7 +240,7 @@ backup() {
   states >"$LISTS/before"
   while IFS= read -rd '' argument; do EXCLUDED+=("--exclude=$argument"); done < <(sed -zn "s/^$own f [^ ]* //p" "$LISTS/before")
   # tar reads only as many bytes as a file had when it was opened, so it also ends if a pipe leads into one of the trees.
-  "${CREATE[@]}" "${EXCLUDED[@]}" --verbose --quoting-style=literal --index-file="$LISTS/written" \
+  "${CREATE[@]}" "${STABLE[@]}" "${EXCLUDED[@]}" --verbose --quoting-style=literal --index-file="$LISTS/written" \
     -- "${trees[@]}" manifest.json 2>"$LISTS/errors" || status=$?
   # The status 1 means that files have changed. Running containers can also cause errors, which "faults" then reports.
   ((status < 2)) || live || fail "$(<"$LISTS/errors")"
@@ -389,7 +391,7 @@ dump() {
 settings() {
   [[ -f $1/PG_VERSION ]] || return 0
   cd "$1"
-  find . -maxdepth 2 -ignore_readdir_race -regex '.*\.\(conf\|crt\|crl\|key\|pem\)' ! -type d -print0 |
+  find . -maxdepth 2 -ignore_readdir_race -regex '.*\.\(conf\|crt\|crl\|key\|pem\)' ! -type d -print0 | sort -z |
     tar --create --file=- --numeric-owner --null --files-from=-
 }
 
@@ -400,7 +402,7 @@ direct() {
     fail "${1#folders} leads through a symbolic link: name the real path in the label dockermod.backup"
 }
 
-# sqlite FILE prints an archive with a copy of an open database, under the name "." and with the file's owner and mode.
+# sqlite FILE prints an archive with a copy of an open database, under the name "." and with the file's owner, mode and time.
 sqlite() {
   type -P sqlite3 >/dev/null || fail "its node has no sqlite3: install that package, and restart the node"
   [[ -f $1 ]] || fail "${1#folders} is no file: name the database's file in the label dockermod.backup"
@@ -409,7 +411,7 @@ sqlite() {
   (($(stat -f -c '%a * %S' "$LISTS") > size + size / 10)) || fail "No space left on device for a copy of ${1#folders}"
   # Without a transaction, each write of the application would restart the copy.
   sqlite3 -bail -init /dev/null "./$1" '.timeout 60000' BEGIN 'PRAGMA schema_version' ".backup '$LISTS/copy'" >/dev/null
-  tar --create --file=- --format=gnu --directory="$LISTS" --transform='s/.*/./' --numeric-owner \
+  tar --create --file=- --format=gnu --directory="$LISTS" --transform='s/.*/./' --numeric-owner --mtime="@$(stat -c %Y -- "$1")" \
     --owner=":$(stat -c %u -- "$1")" --group=":$(stat -c %g -- "$1")" --mode="$(stat -c %a -- "$1")" copy
 }
 

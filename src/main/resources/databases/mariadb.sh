@@ -31,4 +31,6 @@ for file in "$1"/.[!.]* "$1"/*_upgrade_info "$1"/*.cnf "$1"/*.pem "$1"/*.crt "$1
   [ ! -f "$file" ] || cp -p "$file" .
 done
 [ "$(id -u)" != 0 ] || chown -R "$(stat -c %u:%g "$1/mysql")" .
+# With the time of the copy, restic would store unchanged tables again.
+find . -exec touch -c -r "$1/mysql" {} +
 tar -cf - .

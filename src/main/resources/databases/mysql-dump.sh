@@ -9,6 +9,7 @@ data=$(sql 'SELECT @@datadir') ||
 # A transaction gives one moment only of InnoDB's tables.
 lock=$(sql "SELECT if(count(*), '--lock-all-tables', '--single-transaction') FROM information_schema.tables
   WHERE engine != 'InnoDB' AND table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')")
-mysqldump -uroot "$lock" --all-databases --routines --events --hex-blob --flush-privileges --set-gtid-purged=OFF --max-allowed-packet=1G
+mysqldump -uroot "$lock" --all-databases --routines --events --hex-blob --flush-privileges --set-gtid-purged=OFF --max-allowed-packet=1G \
+  --skip-dump-date
 [ ! -f "$1/mysqld-auto.cnf" ] || sql "SELECT concat('SET PERSIST_ONLY ', variable_name, ' = ',
   if(variable_value REGEXP '^-?[0-9]+([.][0-9]+)?$', variable_value, quote(variable_value)), ';') FROM performance_schema.persisted_variables"

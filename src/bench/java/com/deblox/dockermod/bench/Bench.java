@@ -42,7 +42,8 @@ final class Bench {
 			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
 			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), DeployWaitMeasurements.chain(),
 			DeployWaitMeasurements.downtime(), IngressMeasurement.create(), BuildMeasurement.create(),
-			BackupMeasurement.create(), FailoverMeasurement.create(), DeployImageMeasurement.create("classic", "plain"),
+			BackupMeasurement.create(), BackupGrowthMeasurement.create(), FailoverMeasurement.create(),
+			DeployImageMeasurement.create("classic", "plain"),
 			DeployImageMeasurement.create("containerd", "containerd-store"));
 
 	private Bench() {

@@ -3,7 +3,6 @@ package com.deblox.dockermod.base.archive;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
@@ -40,7 +39,7 @@ public final class BackupChecksums {
 	private long lists;
 
 	/**
-	 * Passes the next bytes of the files.
+	 * Passes the next bytes of the files, and can change their headers in place.
 	 * @return these bytes, with the lists that are due
 	 * @throws IOException if the archive is malformed
 	 */
@@ -48,6 +47,9 @@ public final class BackupChecksums {
 		ByteArrayOutputStream out = new ByteArrayOutputStream(0);
 		int written = 0;
 		for (int at = 0; at < piece.length;) {
+			if (this.scanner.isAtHeader(piece.length - at) && this.scanner.isSparse()) {
+				StableHeaders.dropProcessId(piece, at);
+			}
 			at += this.scanner.take(piece, at, piece.length - at, (name, checksum, content) -> add(name, checksum));
 			if (isFull()) {
 				out.write(piece, written, at - written);
@@ -108,7 +110,7 @@ public final class BackupChecksums {
 
 	/** Returns a file of a backup with its header. Only its owner can read it. */
 	public static byte[] file(String name, byte[] content) {
-		TarArchiveEntry entry = TarHeaders.file(name, content.length, PRIVATE, 0, 0, Instant.now().getEpochSecond());
+		TarArchiveEntry entry = TarHeaders.file(name, content.length, PRIVATE, 0, 0, TarHeaders.FIXED_TIME);
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		out.writeBytes(TarHeaders.of(entry));
 		out.writeBytes(Arrays.copyOf(content, content.length + TarHeaders.padding(entry)));

@@ -78,6 +78,16 @@ final class TarScanner {
 		return !this.hasBegun;
 	}
 
+	/** Whether the next bytes, of which there are so many, have a whole header. */
+	boolean isAtHeader(int length) {
+		return this.state == State.HEADER && this.left == TarHeaders.BLOCK && length >= TarHeaders.BLOCK;
+	}
+
+	/** Whether the next file is a sparse one, whose extended header had its name. */
+	boolean isSparse() {
+		return this.extended.containsKey("GNU.sparse.name");
+	}
+
 	private void readHeader(byte[] block) throws IOException {
 		if (Arrays.equals(block, EMPTY)) {
 			this.state = State.END;

@@ -30,6 +30,12 @@ public final class TarHeaders {
 	/** The size of the zeros that end an archive. */
 	public static final int END = 2 * BLOCK;
 
+	/**
+	 * The time of a file that has none of its own, so that equal content gives equal
+	 * archives. It is the year 2000, because tar can warn of 1970.
+	 */
+	public static final long FIXED_TIME = 946_684_800;
+
 	private static final ZipEncoding NAMES = ZipEncodingHelper.getZipEncoding(StandardCharsets.UTF_8);
 
 	private TarHeaders() {

@@ -22,7 +22,7 @@ public final class TarStream extends ProducedStream {
 
 	private final Iterator<Map.Entry<String, TreeFile>> files;
 
-	private final long time = Instant.now().getEpochSecond();
+	private final long time;
 
 	private TreeFile current = TreeFile.FOLDER;
 
@@ -32,7 +32,12 @@ public final class TarStream extends ProducedStream {
 
 	/** Takes the files by their paths in the archive, each after its folder. */
 	public TarStream(Stream<Map.Entry<String, TreeFile>> files) {
+		this(files, Instant.now().getEpochSecond());
+	}
+
+	private TarStream(Stream<Map.Entry<String, TreeFile>> files, long time) {
 		this.files = files.iterator();
+		this.time = time;
 	}
 
 	/**
@@ -46,7 +51,7 @@ public final class TarStream extends ProducedStream {
 			if (blob != null) {
 				files.accept(Map.entry(prefix + id, TreeFile.of(blob, id)));
 			}
-		}));
+		}), TarHeaders.FIXED_TIME);
 	}
 
 	/** Leaves out the empty blocks at the end, so that further files can follow. */

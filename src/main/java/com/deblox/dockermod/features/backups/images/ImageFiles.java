@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.archive.PieceFiles;
+import com.deblox.dockermod.base.archive.StableHeaders;
 import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
@@ -77,7 +78,8 @@ public final class ImageFiles extends ProducedStream {
 		if (this.isClosed) {
 			response.close();
 		}
-		return new PieceFiles(new CheckedImageArchive(response.body()), tree(this.id), "the daemon has sent nothing");
+		return new PieceFiles(StableHeaders.withFixedTimes(new CheckedImageArchive(response.body())), tree(this.id),
+				"the daemon has sent nothing");
 	}
 
 	/**

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.backups.save;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -79,12 +80,14 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		List<DumpPlan> dumps = !withDumps ? List.of()
 				: all.containers()
 					.stream()
+					.sorted(Comparator.comparing(DockerObject::name))
 					.flatMap((one) -> Stream.ofNullable(DumpPlan.of(one, self, reports)))
 					.toList();
 		List<MountReport> explained = new ArrayList<>(reports);
 		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
 		List<DatabaseCopy> copies = all.containers()
 			.stream()
+			.sorted(Comparator.comparing(DockerObject::name))
 			.flatMap((one) -> DatabaseCopy.of(one, self, reports, choice.left()))
 			.toList();
 		copies.forEach((copy) -> explained.replaceAll(copy::explain));

@@ -161,7 +161,11 @@ public final class Backups {
 			return null;
 		}
 		try {
-			List<String> ids = all.stream().flatMap((one) -> this.snapshots.provide(one).stream()).distinct().toList();
+			List<String> ids = all.stream()
+				.flatMap((one) -> this.snapshots.provide(one).stream())
+				.distinct()
+				.sorted()
+				.toList();
 			fields.markSnapshots();
 			return TarStream.ofBlobs("snapshots/", ids, (id) -> this.snapshots.read(all.getFirst(), id)).withoutEnd();
 		}

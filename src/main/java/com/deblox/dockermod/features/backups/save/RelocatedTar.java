@@ -80,9 +80,10 @@ public final class RelocatedTar {
 		}
 		long mode = entry.getMode() & PERMISSIONS;
 		if (isFolder) {
-			// the copy of the volume has the data directory itself
+			// the copy of the volume has the data directory itself, and each start of a
+			// server changes the times of the other folders
 			return path.equals(this.tree) ? new byte[0] : TarHeaders.of(TarHeaders.folder(path + "/", mode,
-					entry.getLongUserId(), entry.getLongGroupId(), TarHeaders.modified(entry)));
+					entry.getLongUserId(), entry.getLongGroupId(), TarHeaders.FIXED_TIME));
 		}
 		this.hasFiles = true;
 		this.left = entry.getSize() + TarHeaders.padding(entry);
