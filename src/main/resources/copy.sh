@@ -246,11 +246,29 @@ backup() {
   ((status < 2)) || live || fail "$(<"$LISTS/errors")"
   ((status > 1)) || { ((status == 1)) && ! live; } || : >"$LISTS/errors"
   states >"$LISTS/after"
-  : >"$LISTS/changed"
-  live || comm -z -3 "$LISTS/before" "$LISTS/after" | saved | sort -zu >"$LISTS/changed"
+  comm -z -3 "$LISTS/before" "$LISTS/after" | saved | sort -zu >"$LISTS/changed"
+  # A folder also changes if a file comes and goes, as SQLite's journal does.
+  sed -i '/: file changed as we read it$/d; /: File removed before we read it$/d' "$LISTS/errors"
+  ((status > 1)) || [[ ! -s $LISTS/changed ]] || : >"$LISTS/errors"
   # What find has seen both times must be among what tar has written. tar ends each name with a line break, so both lists are split there.
   comm -z -12 "$LISTS/before" "$LISTS/after" | saved | tr '\0' '\n' | sed 's,/$,,' | sort >"$LISTS/found"
-  sed 's,/$,,' "$LISTS/written" | sort | comm -23 "$LISTS/found" - | tr '\n' '\0' >"$LISTS/absent"
+  sed 's,/$,,' "$LISTS/written" | sort >"$LISTS/packed"
+  { comm -23 "$LISTS/found" "$LISTS/packed" | tr '\n' '\0' && escaped; } >"$LISTS/absent"
+}
+
+# Prints the files that were renamed during a backup, and that tar has found under neither name.
+escaped() {
+  local -A unpacked=() earlier=()
+  local record path
+  while IFS= read -r path; do unpacked[/$path]=1; done < <(tr '\0' '\n' <"$LISTS/changed" | sort | comm -23 - "$LISTS/packed")
+  while IFS= read -rd '' record; do
+    path=${record#* * * }
+    [[ -z ${unpacked[/$path]-} ]] || earlier[${record%%,*}]=1
+  done < <(comm -z -23 "$LISTS/before" "$LISTS/after")
+  while IFS= read -rd '' record; do
+    path=${record#* * * }
+    [[ -z ${unpacked[/$path]-} || -z ${earlier[${record%%,*}]-} ]] || printf '%s\0' "$path"
+  done < <(comm -z -13 "$LISTS/before" "$LISTS/after" | sed -z '/^[^ ]* d /d')
 }
 
 # Turns the records of "states" into paths, without the output of the backup.
@@ -266,23 +284,44 @@ literal() {
   printf %s "${text//\[/\\[}"
 }
 
-# Prints a record for each file of a backup: identity, type, size with the time of the last change, and path.
+# Prints a record for each file of a backup: identity, type, size with the times of the last changes, and path.
 states() {
   local tree
   for tree in "${trees[@]}"; do
-    walk "$tree" ! -type s -printf '%D:%i %y ' \( -type d -printf - -o -printf %s,%C@ \) -printf ' %p\0' || live || exit
+    walk "$tree" ! -type s -printf '%D:%i %y ' \( -type d -printf - -o -printf %s:%T@,%C@ \) -printf ' %p\0' || live || exit
   done | sort -z
 }
 
 # faults prints sentences about the files of which the last backup has no sound copy.
 faults() {
   [[ ! -s $LISTS/absent ]] || echo "The host has these files, but the archive lacks them: $(some "$LISTS/absent"). Repeat the backup."
-  if [[ -s $LISTS/changed ]]; then
-    echo "These files changed during the backup, so their copies can be incomplete: $(some "$LISTS/changed")." \
-      "Stop the program that writes to them, or leave them out (--leave). A pipe must not lead into a folder of the backup."
-  elif [[ -s $LISTS/errors ]]; then
-    echo "The backup can lack some data: $(sed 10q "$LISTS/errors")"
-  fi
+  databases <"$LISTS/changed" | sort -zu >"$LISTS/databases"
+  [[ ! -s $LISTS/databases ]] || echo "These databases changed while their files were copied, so their copies may not open:" \
+    "$(some "$LISTS/databases"). Name each in the label dockermod.backup, or in dockermod.backup.replaces if it has a dump."
+  [[ ! -s $LISTS/errors ]] || echo "The backup can lack some data: $(sed 10q "$LISTS/errors")"
+}
+
+# changes prints a sentence about the files that changed during the last backup.
+changes() {
+  [[ ! -s $LISTS/changed ]] || echo "These files changed during the backup, so their copies can be incomplete: $(some "$LISTS/changed")." \
+    "That does no harm to a log, but a database needs a backup label. A pipe must not lead into a folder of the backup."
+}
+
+# Prints the databases to which the paths of its input belong: SQLite's file, or the folder of PostgreSQL, InnoDB, MongoDB, LevelDB or RocksDB.
+databases() {
+  local path file start
+  while IFS= read -rd '' path; do
+    file=${path%-wal} start=
+    file=${file%-journal}
+    [[ ! -f $file || -L $file ]] || IFS= read -rd '' -n 16 start 2>/dev/null <"$file" || true
+    [[ $start != 'SQLite format 3' ]] || printf '%s\0' "$file"
+    while [[ $path == */* ]]; do
+      path=${path%/*}
+      if [[ -f $path/global/pg_control || -f $path/ibdata1 || -f $path/WiredTiger || (-f $path/CURRENT && -f $path/LOCK) ]]; then
+        printf '%s\0' "$path"
+      fi
+    done
+  done
 }
 
 # Prints the first names of a list, as the host knows them.

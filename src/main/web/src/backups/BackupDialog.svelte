@@ -27,7 +27,7 @@
   let { kind, name, from, owner, onclose }: Props = $props();
 
   /** The cluster counts the backup only when the browser has the whole archive. */
-  const CONFIRMS = { 'X-DockerMod-Confirms': 'true' };
+  const HEADERS = { 'X-DockerMod-Confirms': 'true', 'X-DockerMod-Shows-Problems': 'true' };
 
   const leaving = new AbortController();
   const { signal } = leaving;
@@ -36,7 +36,7 @@
   let refusal = $state('');
   let mode = $state<'stop' | 'live'>('stop');
   let received = $state<number>();
-  let saved = $state.raw<{ file: string; size: number; problems: string[] }>();
+  let saved = $state.raw<{ file: string; size: number; missing: string[]; notes: string[]; problems: string[] }>();
 
   const body = $derived({ [kind]: name, ...(kind === 'project' ? { owner: owner || '-' } : { from }) });
   const writers = $derived(preview?.nodes.flatMap(({ stops, stopped, dockerInstance }) => (stops ? (stopped ?? [`containers on ${dockerInstance}`]) : [])) ?? []);
@@ -61,18 +61,18 @@
     received = 0;
     try {
       // without a mode, the node refuses if a container has begun to write since the preview
-      const response = await node.ask(`/cluster/backups${writers.length > 0 ? `?${mode}=true` : ''}`, { method: 'POST', headers: CONFIRMS, body, signal });
+      const response = await node.ask(`/cluster/backups${writers.length > 0 ? `?${mode}=true` : ''}`, { method: 'POST', headers: HEADERS, body, signal });
       const archive = await receive(response, (size) => (received = size));
       signal.throwIfAborted();
-      const { complete, errors = [], note } = await manifestOf(archive);
+      const { complete, errors = [], notes = [], problems = [], note } = await manifestOf(archive);
       const named = [...new Set([...errors, ...(note ? [note] : [])])];
-      const problems = complete === false && named.length === 0 ? ['Some data are missing.'] : named;
+      const missing = complete === false && named.length === 0 ? ['Some data are missing.'] : named;
       saveFile(file, archive);
-      if (problems.length === 0) {
+      if (missing.length === 0) {
         // if this report is lost, the cluster goes on showing the backup before
         await node.ask('/cluster/backups/result', { method: 'POST', body, patience: 10_000 }).catch(() => undefined);
       }
-      saved = { file, size: archive.size, problems };
+      saved = { file, size: archive.size, missing, notes, problems };
     } finally {
       received = undefined;
     }
@@ -86,11 +86,13 @@
 <FormDialog title="Back up {name}" action={saved || refusal ? '' : 'Back up'} disabled={!preview} onsubmit={save} {onclose}>
   {#if saved}
     <div role="status">
-      {#if saved.problems.length > 0}
-        <Warning text="{saved.file} ({bytes(saved.size)}) is incomplete." open>{@render lines(saved.problems)}</Warning>
+      {#if saved.missing.length > 0}
+        <Warning text="{saved.file} ({bytes(saved.size)}) is incomplete." open>{@render lines(saved.missing)}</Warning>
       {:else}
         <Warning tone="good" text="{saved.file} ({bytes(saved.size)}) is complete, and goes to your downloads." />
       {/if}
+      {#if saved.problems.length > 0}<Warning tone="bad" text="{name} does not run as before." open>{@render lines(saved.problems)}</Warning>{/if}
+      {#each saved.notes as text, i (i)}<Warning tone="info" {text} />{/each}
     </div>
     <p class="soft">Check the file with <code>dockermod backup --verify</code>, and bring it back with <em>Restore …</em> under <em>Projects</em>.</p>
   {:else if refusal}

@@ -2,6 +2,9 @@
 export interface Manifest {
   complete?: boolean;
   errors?: string[];
+  notes?: string[];
+  /** The containers that do not run as before. */
+  problems?: string[];
   project?: { name: string };
   volumes?: { Name: string }[];
   folders?: string[];

@@ -60,7 +60,7 @@ public record BackupManifest(ObjectNode json) {
 
 	/** Begins the manifest of this project under another name. */
 	public BackupManifest forCopy() {
-		return of(this.json.deepCopy().retain("format", "kind", "errors", "drift", "images"));
+		return of(this.json.deepCopy().retain("format", "kind", "errors", "notes", "drift", "images"));
 	}
 
 	/** Begins the manifest of the data that a restore of this archive sets aside. */
@@ -172,6 +172,16 @@ public record BackupManifest(ObjectNode json) {
 		return texts(this.json, "errors");
 	}
 
+	/** Says what to know about data that the archive has, such as a file that changed. */
+	public List<String> notes() {
+		return texts(this.json, "notes");
+	}
+
+	/** Says which containers did not run as before after the backup. */
+	public List<String> problems() {
+		return texts(this.json, "problems");
+	}
+
 	/** Returns the paths of the hosts that the backup has left out. */
 	public List<String> leftOut() {
 		return this.json.path("leftOut").findValuesAsString("path");
@@ -268,6 +278,14 @@ public record BackupManifest(ObjectNode json) {
 
 	public void addDrift(List<String> drift) {
 		addAll("drift", drift);
+	}
+
+	public void addNote(String note) {
+		array("notes").add(note);
+	}
+
+	public void addProblem(String problem) {
+		array("problems").add(problem);
 	}
 
 	public void addContainers(List<SavedContainer> containers) {

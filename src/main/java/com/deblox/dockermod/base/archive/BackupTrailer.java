@@ -32,6 +32,12 @@ public final class BackupTrailer {
 	 */
 	public static final String CONFIRMS = "X-DockerMod-Confirms";
 
+	/**
+	 * The header of a client that shows the manifest's problems. Any other gets them
+	 * among the errors.
+	 */
+	public static final String SHOWS_PROBLEMS = "X-DockerMod-Shows-Problems";
+
 	/** In place of a service, leaves all out of a copy that cannot run in isolation. */
 	public static final String SKIP_AS_NEEDED = "*";
 

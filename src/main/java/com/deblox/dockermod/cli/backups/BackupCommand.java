@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.SavedMount;
@@ -137,6 +138,7 @@ public final class BackupCommand implements Callable<Integer> {
 					+ (manifest.hasChecksums()
 							? " matches the checksums of its " + manifest.checkedFiles() + " files and folders."
 							: " is not cut off. An older version made it, so it has no checksums to compare."));
+		manifest.notes().forEach(messages()::warning);
 		this.errors = BackupInput.errorsOf(manifest);
 	}
 
@@ -193,7 +195,7 @@ public final class BackupCommand implements Callable<Integer> {
 			.forEach((left) -> out.printNow(CliJson.text(left, "dockerInstance") + " would leave out "
 					+ CliJson.text(left, "path") + ": " + CliJson.text(left, "reason") + "."));
 		MovePreview.printMounts(preview, out);
-		BackupDownload.warnOfDrift(BackupInput.printable(preview), messages());
+		BackupDownload.printWarnings(BackupInput.printable(preview), messages());
 		this.errors = CliJson.texts(preview, "errors");
 	}
 
@@ -209,7 +211,7 @@ public final class BackupCommand implements Callable<Integer> {
 		Path path = this.output.equals("-") ? null : path();
 		BackupDownload.Archive archive = (path != null) ? download.toFile(path)
 				: download.toStandardOutput(this.parent.environment());
-		this.errors = archive.errors();
+		this.errors = Stream.concat(archive.errors().stream(), archive.manifest().problems().stream()).toList();
 		this.subject.reportNamesake(archive.manifest().kind(), archive.manifest().name(), this.parent);
 		if (path != null) {
 			this.parent.out()

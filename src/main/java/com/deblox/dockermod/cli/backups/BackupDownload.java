@@ -100,7 +100,8 @@ record BackupDownload(NodeClient node, BackupOutput output, DockerPath path, Jso
 		BackupTrailer end = new BackupTrailer();
 		long size = 0;
 		try (InputStream archive = this.node.download(this.path.with("output", identity), this.order,
-				Map.of(BackupTrailer.CONFIRMS, "true"), DryRun.TIME, IDLE_TIMEOUT)) {
+				Map.of(BackupTrailer.CONFIRMS, "true", BackupTrailer.SHOWS_PROBLEMS, "true"), DryRun.TIME,
+				IDLE_TIMEOUT)) {
 			for (byte[] piece = end.readFrom(archive); piece.length > 0; piece = end.readFrom(archive)) {
 				out.write(piece);
 				size += piece.length;
@@ -119,12 +120,13 @@ record BackupDownload(NodeClient node, BackupOutput output, DockerPath path, Jso
 		return new Archive(manifest, size, BackupInput.errorsOf(manifest));
 	}
 
-	static void warnOfDrift(BackupManifest manifest, BackupOutput output) {
+	static void printWarnings(BackupManifest manifest, BackupOutput output) {
 		manifest.drift().forEach((drift) -> output.warning(manifest.name() + ": " + drift));
+		manifest.notes().forEach((note) -> output.warning(manifest.name() + ": " + note));
 	}
 
 	private Archive confirmed(Archive archive) {
-		warnOfDrift(archive.manifest(), this.output);
+		printWarnings(archive.manifest(), this.output);
 		for (SavedDump dump : archive.manifest().dumps()) {
 			if (!dump.copied().isEmpty()) {
 				this.output.warning("A restore would load the dump of " + dump.container() + " on top of the files of "

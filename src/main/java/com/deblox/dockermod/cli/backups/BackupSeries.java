@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,8 @@ final class BackupSeries {
 
 	private final Map<BackupSubject, String> results = new LinkedHashMap<>();
 
+	private final List<String> problems = new ArrayList<>();
+
 	private final Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 
 	BackupSeries(NodeClient node, BackupOutput output, UnaryOperator<DockerPath> withMode, Destination destination) {
@@ -70,15 +73,16 @@ final class BackupSeries {
 		}
 		List<String> errors = CliJson.texts(list, "errors");
 		errors.forEach(this.output::error);
+		this.problems.forEach(this.output::error);
 		this.table.print(this.output.out());
 		List<BackupSubject> all = List.copyOf(this.results.keySet());
 		List<BackupSubject> lacking = all.stream().filter((one) -> !COMPLETE.equals(this.results.get(one))).toList();
 		this.output
 			.say((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
 					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
-		return new Result((errors.isEmpty() && lacking.isEmpty()) ? ExitStatus.SUCCESS
+		return new Result((errors.isEmpty() && lacking.isEmpty() && this.problems.isEmpty()) ? ExitStatus.SUCCESS
 				: this.results.values().stream().allMatch(FAILED::equals) ? ExitStatus.FAILED : ExitStatus.PARTIAL, all,
-				lacking, errors);
+				lacking, errors, this.problems);
 	}
 
 	private String save(BackupSubject subject, boolean dryRun) {
@@ -92,6 +96,9 @@ final class BackupSeries {
 					: this.destination.store(subject, new BackupDownload(this.node, this.output,
 							request(DockerPath.of("cluster", "backups")), subject.toOrder(), name), file);
 			archive.errors().forEach((error) -> this.output.error(name + ": " + error));
+			archive.manifest()
+				.problems()
+				.forEach((problem) -> this.problems.add(name + " is saved, but does not run as before: " + problem));
 			String result = archive.errors().isEmpty() ? COMPLETE : "incomplete";
 			if (archive.errors().isEmpty()) {
 				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
@@ -134,8 +141,10 @@ final class BackupSeries {
 	 *
 	 * @param lacking the subjects without a complete backup
 	 * @param errors why the list of subjects can lack some
+	 * @param problems the containers that do not run as before
 	 */
-	record Result(int status, List<BackupSubject> subjects, List<BackupSubject> lacking, List<String> errors) {
+	record Result(int status, List<BackupSubject> subjects, List<BackupSubject> lacking, List<String> errors,
+			List<String> problems) {
 	}
 
 	/** The folder of {@code dockermod backup --all}. */

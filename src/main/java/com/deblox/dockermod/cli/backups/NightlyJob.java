@@ -112,6 +112,8 @@ final class NightlyJob implements BackupSeries.Destination {
 			.toList();
 		step("The cluster's secrets, tokens and certificates are not saved",
 				() -> saveCluster(series, awaited, before));
+		// only now, because they are no reason for a second host to repeat the night
+		this.errors.addAll(series.problems());
 		step("The old backups are not removed", () -> tidy(before));
 		step("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);

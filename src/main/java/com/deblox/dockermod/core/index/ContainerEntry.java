@@ -85,6 +85,11 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 		return this.names.isEmpty() ? this.id : this.names.getFirst();
 	}
 
+	/** Whether it can have more mounts than the index keeps. */
+	public boolean mayHaveFurtherFiles() {
+		return this.files == null || this.files.size() >= ContainerListReader.MOST_FILES;
+	}
+
 	public boolean isCloned() {
 		return this.labels.containsKey(CLONED_FROM);
 	}

@@ -26,7 +26,7 @@ final class ContainerListReader {
 	private static final int MOST_SHARED = 10_000;
 
 	/** Enough to tell the files of two containers apart. */
-	private static final int MOST_FILES = 16;
+	static final int MOST_FILES = 16;
 
 	private static final Map<List<String>, List<String>> SHARED = new ConcurrentHashMap<>();
 

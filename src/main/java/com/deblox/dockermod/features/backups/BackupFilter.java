@@ -104,7 +104,8 @@ public final class BackupFilter implements EngineFilter {
 			throw BackupPlan.isEmpty(plan.selection().order().name(), plan.errors());
 		}
 		HostBackup archive = this.sequence.get()
-			.begin(plan, modeOf(request), request.path().parameter("output"), request.context());
+			.begin(plan, modeOf(request), request.path().parameter("output"), request.flag(BackupMode.NOTES),
+					request.context());
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}

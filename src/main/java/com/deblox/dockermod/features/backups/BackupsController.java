@@ -89,7 +89,7 @@ class BackupsController {
 		EngineResponse archive;
 		try {
 			archive = this.backups.backup(order, mode, file, empty, images, context,
-					listener(order, request.getHeader(BackupTrailer.CONFIRMS) != null, context, from));
+					listener(order, request, context, from));
 		}
 		catch (EngineException ex) {
 			this.records.note(order, String.valueOf(ex.getMessage()));
@@ -101,9 +101,16 @@ class BackupsController {
 		StreamedResponse.send(request, response, archive);
 	}
 
-	private MergedBackup.Listener listener(MoveOrder order, boolean isConfirmedLater, RequestContext context,
+	private MergedBackup.Listener listener(MoveOrder order, HttpServletRequest request, RequestContext context,
 			String from) {
+		boolean isConfirmedLater = request.getHeader(BackupTrailer.CONFIRMS) != null;
+		boolean showsProblems = request.getHeader(BackupTrailer.SHOWS_PROBLEMS) != null;
 		return new MergedBackup.Listener() {
+
+			@Override
+			public boolean showsProblems() {
+				return showsProblems;
+			}
 
 			@Override
 			public void failed(EngineException failure) {

@@ -37,6 +37,9 @@ final class FakeBackupCluster implements AutoCloseable {
 	/** The projects whose archives lack data. */
 	final Set<String> incomplete = new CopyOnWriteArraySet<>();
 
+	/** Further fields of each manifest. */
+	final ObjectNode fields = JsonMapper.shared().createObjectNode();
+
 	final List<String> networks = new CopyOnWriteArrayList<>();
 
 	final List<String> ingressHosts = new CopyOnWriteArrayList<>();
@@ -148,7 +151,7 @@ final class FakeBackupCluster implements AutoCloseable {
 			.valueToTree(Map.of("format", 1, "kind", "project", "name", project, "dockerInstance", this.host, "project",
 					Map.of(), "data", this.projects.getOrDefault(project, ""), "errors",
 					this.incomplete.contains(project) ? List.of("A volume is missing") : List.of()));
-		return new BackupChecksums().end(manifest);
+		return new BackupChecksums().end(manifest.setAll(this.fields));
 	}
 
 	private Object restore(Call call) {

@@ -7,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Map;
 
+import com.deblox.dockermod.cli.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,27 @@ class NightlyJobTests {
 		assertThat(this.cluster.nights).singleElement()
 			.asString()
 			.contains("No complete backup was made of blog, shop", "The old backups are not removed");
+	}
+
+	@Test
+	void changedFileIsOnlyAWarning() {
+		this.cluster.fields.putArray("notes").add("A log grew.");
+		assertThat(this.host.run(0, "backups run")).contains("Warning: shop: A log grew.",
+				"2 of 2 backups are complete");
+		assertThat(this.cluster.nights).containsExactly("");
+	}
+
+	@Test
+	void containerInTroubleIsReportedAndItsBackupCounts() {
+		this.cluster.fields.putArray("problems").add("db is down.");
+		assertThat(this.host.run(4, "backups run")).contains("db is down.", "2 of 2 backups are complete");
+		assertThat(this.host.backups()).contains("shop,complete,-");
+		assertThat(this.cluster.steps).contains("confirm shop");
+		assertThat(this.cluster.nights).singleElement().asString().startsWith("shop is saved, but");
+		assertThat(this.host.run(0, "backups run --unless-done")).contains("has just saved everything");
+		CommandResult single = CommandResult.at(this.cluster.node, "backup", "shop", "-o", this.home + "/shop.tar");
+		assertThat(single.status()).isEqualTo(4);
+		assertThat(single.err()).contains("db is down.");
 	}
 
 	@Test

@@ -101,7 +101,7 @@ class BackupLabTests extends LabTests {
 		// larger than all buffers, so the file grows before the host is done
 		OverlayLab.docker("exec shop-db-1 dd if=/dev/zero of=/data/large bs=1M count=100");
 		Dockermod piped = backupInShell(shop, "| cat >piped.tar");
-		assertThat(piped.status()).as(piped.toString()).isEqualTo(4);
+		assertThat(piped.status()).as(piped.toString()).isZero();
 		assertThat(piped.err()).contains("changed during the backup", shop + "/piped.tar");
 		assertThat(list(shop.resolve("piped.tar"))).contains(saved + "bank.gpg", saved + "own.tar");
 	}

@@ -179,7 +179,7 @@ class CopyScriptTests {
 	@Test
 	void backupThroughAPipeIntoItsFolderEndsAndNamesTheFile() throws Exception {
 		Files.createFile(createShop().resolve("folders/shop/shop.tar"));
-		assertThat(run(BACKUP + "backup final '' | cat >folders/shop/shop.tar; copy faults"))
+		assertThat(run(BACKUP + "backup final '' | cat >folders/shop/shop.tar; copy faults; copy changes"))
 			.startsWith("These files changed during the backup, so their copies can be incomplete: /shop/shop.tar. ");
 		assertThat(run(BACKUP + "files folders/shop/shop.tar").lines()).containsAll(SHOP)
 			.contains("folders/shop/shop.tar");

@@ -67,6 +67,11 @@ public record DatabasePaths(List<String> all, @Nullable String postgres) {
 		return variable(container.config(), PGDATA).filter((path) -> mountOf(container, path).isPresent()).findFirst();
 	}
 
+	/** Returns the mounts with the data directories of the image's server. */
+	public static Stream<MountPoint> mountsOfServer(ContainerDetails container, ImageDetails image) {
+		return ofServer(container, image).flatMap((path) -> mountOf(container, path).stream());
+	}
+
 	private static Stream<String> ofServer(ContainerDetails container, ImageDetails image) {
 		if (variable(image.config(), PGDATA).findAny().isPresent()) {
 			return Stream.of(PGDATA, WAL).flatMap((name) -> variable(container.config(), name));

@@ -22,6 +22,12 @@ public enum BackupMode {
 	 */
 	public static final String DUMPS = "dumps";
 
+	/**
+	 * The parameter with which a node asks for a {@link PartResult} as JSON. An older one
+	 * takes each line after an archive for missing data.
+	 */
+	public static final String NOTES = "notes";
+
 	public static BackupMode of(boolean live, boolean stop) {
 		if (live && stop) {
 			throw BadRequests

@@ -173,6 +173,13 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 					.toList());
 	}
 
+	/** Returns this plan with the errors that it has if no container stops. */
+	BackupPlan whileRunning(DataHost self) {
+		return new BackupPlan(this.selection, this.folders, this.choice, this.survey,
+				Stream.concat(this.errors.stream(), writers(self).findOpenDatabases(replaced()).stream()).toList(),
+				this.reports, this.dumps, this.copies);
+	}
+
 	/** Returns what a backup holds: the subject's project, and what it stops. */
 	List<HoldScope> scopes(HoldScopes scopes, List<ContainerDetails> toStop) {
 		Stream<HoldScope> subject = this.selection.containers().isEmpty()

@@ -38,7 +38,8 @@ public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog c
 			this.holds.checkFreeOf(ProjectChange.Kind.RESTORE,
 					ProjectChange.of(ProjectChange.Kind.BACKUP, context, plan.scopes(this.scopes, List.of())));
 		}
-		return plan.summary(host, this.placement::isShared, this.images, this.catalog, toStop, held);
+		return ((mode == BackupMode.LIVE) ? plan.whileRunning(host) : plan).summary(host, this.placement::isShared,
+				this.images, this.catalog, toStop, held);
 	}
 
 }

@@ -41,8 +41,10 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 	/**
 	 * Starts a backup, or refuses it. The caller closes it.
 	 * @param output the identity of the file into which the client writes the archive
+	 * @param withNotes whether the node that joins the parts tells notes from errors
 	 */
-	public HostBackup begin(BackupPlan plan, BackupMode mode, @Nullable String output, RequestContext context) {
+	public HostBackup begin(BackupPlan plan, BackupMode mode, @Nullable String output, boolean withNotes,
+			RequestContext context) {
 		String subject = plan.selection().order().name();
 		DataHost self = this.hosts.self(RequestContext.ofNode());
 		DataWriters writers = plan.writers(self);
@@ -76,8 +78,8 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 				.flatMap(this.secrets::of)
 				.distinct()
 				.forEach((secret) -> manifest.addSecret(secret.name().name(), secret.id()));
-			return new HostBackup(subject, new DumpFiles(plan, helper, work, this.properties.dumpLimit(), this.secrets),
-					() -> {
+			return new HostBackup(subject, withNotes,
+					new DumpFiles(plan, helper, work, this.properties.dumpLimit(), this.secrets), () -> {
 						StoppedContainers.stop(self, running);
 						List<ContainerDetails> before = writers.find();
 						return new HostBackup.Copy(helper.open(plan.arguments(), "backup",
@@ -86,7 +88,9 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 									if (mode != BackupMode.LIVE) {
 										writers.checkIdleSince(before);
 									}
-									return helper.open(List.of(), "faults").text().lines().toList();
+									return new PartResult(ask(helper, "faults"),
+											(withNotes || mode != BackupMode.LIVE) ? ask(helper, "changes") : List.of(),
+											List.of());
 								});
 					}, (checks) -> end(work, hold,
 							() -> checks ? StoppedContainers.check(self, running, project) : List.of()));
@@ -95,6 +99,11 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 			end(work, taken, List::of);
 			throw ex;
 		}
+	}
+
+	private static List<String> ask(HelperContainer helper, String command) {
+		String text = helper.open(List.of(), command).text();
+		return text.isEmpty() ? List.of() : List.of(text);
 	}
 
 	/**

@@ -132,8 +132,9 @@ public final class Backups {
 				orders.entrySet()
 					.stream()
 					.<Supplier<EngineResponse>>map((part) -> () -> Moves.execute(this.cluster, part.getKey(),
-							request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
-									context)
+							request(mode.addTo(DockerPath.of("host", "backup"))
+								.with("output", output)
+								.with(BackupMode.NOTES, true), part.getValue(), context)
 								.withStreaming(StreamOptions.ANSWER)))
 					.toList(),
 				blobs, fields, errors, listener,
@@ -261,7 +262,17 @@ public final class Backups {
 
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
 			RequestContext context, List<String> errors, BackupManifest manifest) {
-		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
+		Map<NodeName, String> lost = new LinkedHashMap<>();
+		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), lost);
+		lost.forEach((node, reason) -> {
+			if (this.expected.needsNothingFrom(node, plans.values(), context)) {
+				manifest.addNote(node
+						+ " did not answer, and has no data of the project. If a service runs only there, a restore needs its image from a registry or a build.");
+			}
+			else {
+				errors.add("The backup lacks the data on " + node + ", if it has any: " + reason);
+			}
+		});
 		this.expected.checkLabelsKnown(plans);
 		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context,
 				(drift) -> manifest.addDrift(List.of(drift))));
@@ -274,10 +285,10 @@ public final class Backups {
 	}
 
 	/**
-	 * Collects the plans. A lost host only adds an error, because the data of the others
-	 * is still worth saving.
+	 * Collects the plans. A lost host is only noted, because the data of the others is
+	 * still worth saving.
 	 */
-	private static Map<NodeName, BackupPlan.Summary> summaries(List<NodeResponse> plans, List<String> errors) {
+	private static Map<NodeName, BackupPlan.Summary> summaries(List<NodeResponse> plans, Map<NodeName, String> lost) {
 		Map<NodeName, BackupPlan.Summary> summaries = new LinkedHashMap<>();
 		for (NodeResponse plan : plans) {
 			NodeName node = Objects.requireNonNull(plan.node());
@@ -286,7 +297,7 @@ public final class Backups {
 						|| plans.stream().allMatch(NodeResponse::isError)) {
 					throw failed.failure();
 				}
-				errors.add("The backup lacks the data on " + node + ", if it has any: " + failed.errorMessage());
+				lost.put(node, String.valueOf(failed.errorMessage()));
 			}
 			else if (plan.isError()) {
 				throw new EngineException(ErrorCode.INTERNAL, node, node + " has no plan: " + plan.errorMessage());

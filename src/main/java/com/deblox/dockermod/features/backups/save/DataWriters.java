@@ -6,12 +6,16 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Sharing;
+import com.deblox.dockermod.features.backups.databases.DatabasePaths;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 
 /**
@@ -36,12 +40,35 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 
 	private boolean writes(ContainerSummary row) {
 		return !HelperContainer.isOfNode(row) && !this.dumped.contains(row.id())
-				&& row.mounts()
-					.filter((mount) -> !mount.isReadOnly())
-					.anyMatch((mount) -> mount.isBind()
-							? UnixPaths.isIn(MovedFolder.pathOf(mount), this.folders)
-									&& !UnixPaths.isIn(MovedFolder.pathOf(mount), this.left)
-							: this.volumes.contains(mount.name()));
+				&& row.mounts().filter((mount) -> !mount.isReadOnly()).anyMatch(this::isSaved);
+	}
+
+	private boolean isSaved(MountPoint mount) {
+		return mount.isBind() ? UnixPaths.isIn(MovedFolder.pathOf(mount), this.folders)
+				&& !UnixPaths.isIn(MovedFolder.pathOf(mount), this.left) : this.volumes.contains(mount.name());
+	}
+
+	/**
+	 * Returns an error for each database server whose open files a live backup copies.
+	 * @param replaced the trees that a consistent copy or a dump replaces
+	 */
+	List<String> findOpenDatabases(List<String> replaced) {
+		return find().stream()
+			.filter(ContainerDetails::isRunningOrRestarting)
+			.filter((one) -> DatabasePaths.mountsOfServer(one, this.host.client().findImageOf(one))
+				.anyMatch((mount) -> isSaved(mount) && hasOpenFiles(mount, replaced)))
+			.map((one) -> "The database of " + one.name()
+					+ " is copied while it runs, so its copy may not open: back up its project or container with the label "
+					+ Labels.BACKUP + " or a dump, or let the backup stop it.")
+			.toList();
+	}
+
+	/** A client can have a server's image, with an empty volume or that of the server. */
+	private boolean hasOpenFiles(MountPoint mount, List<String> replaced) {
+		String source = mount.isBind() ? MovedFolder.pathOf(mount) : mount.name();
+		List<String> tree = List.of(mount.isBind() ? new MovedFolder(source, false).tree() : HostVolumes.tree(source));
+		return replaced.stream().noneMatch((one) -> UnixPaths.isIn(one, tree))
+				&& DiskSurvey.of(this.host, new DiskSurvey.Question(List.of(source), 0)).get(source).hasContent();
 	}
 
 	/**

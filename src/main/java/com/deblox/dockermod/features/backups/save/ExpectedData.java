@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups.save;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,17 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 			}
 		});
 		return errors;
+	}
+
+	/** Whether a lost host is known to have no data of the project in some plans. */
+	boolean needsNothingFrom(NodeName lost, Collection<BackupPlan.Summary> plans, RequestContext context) {
+		SavedProject files = plans.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.project()))
+			.findFirst()
+			.orElse(null);
+		ComposeModel model = (files != null) ? read(files, context) : null;
+		return files != null && model != null && new StatelessHosts(this.containers, this.resources).includes(lost,
+				files, model, plans.stream().flatMap((plan) -> plan.sources().keySet().stream()).toList());
 	}
 
 	private Stream<ContainerDetails> inspect(Map<NodeName, BackupPlan.Summary> plans) {

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.backups.save;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +30,8 @@ public final class HostBackup extends ProducedStream {
 
 	private final String subject;
 
+	private final boolean withNotes;
+
 	private final DumpFiles dumps;
 
 	/** Lets the copy begin, so that no container is stopped for a dump that fails. */
@@ -45,8 +46,10 @@ public final class HostBackup extends ProducedStream {
 
 	private volatile boolean isOver;
 
-	HostBackup(String subject, DumpFiles dumps, Supplier<Copy> begin, Function<Boolean, List<String>> end) {
+	HostBackup(String subject, boolean withNotes, DumpFiles dumps, Supplier<Copy> begin,
+			Function<Boolean, List<String>> end) {
 		this.subject = subject;
+		this.withNotes = withNotes;
 		this.dumps = dumps;
 		// Stop the containers in the background, because that can take long. close()
 		// waits for it, so that a late stop cannot undo the restart.
@@ -76,10 +79,9 @@ public final class HostBackup extends ProducedStream {
 			if (piece != null) {
 				return piece;
 			}
-			List<String> errors = new ArrayList<>(copy.check().get());
+			PartResult result = copy.check().get();
 			this.isOver = true;
-			errors.addAll(this.end.get());
-			return errors.isEmpty() ? null : BackupTrailer.note(String.join(" ", errors));
+			return result.withProblems(this.end.get()).toLine(this.withNotes);
 		}
 		catch (IOException | EngineException | DaemonError ex) {
 			release();
@@ -126,7 +128,7 @@ public final class HostBackup extends ProducedStream {
 	 * @param check returns the faults of single files, and fails if a container has run
 	 * during the copy
 	 */
-	record Copy(HelperCommand tar, Supplier<List<String>> check) {
+	record Copy(HelperCommand tar, Supplier<PartResult> check) {
 	}
 
 }

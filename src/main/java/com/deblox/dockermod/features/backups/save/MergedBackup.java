@@ -159,7 +159,10 @@ public final class MergedBackup extends ProducedStream {
 					: this.part.node() + " broke the archive off: check that its node runs, and repeat the backup");
 		}
 		if (note != null) {
-			this.errors.add(note);
+			PartResult result = PartResult.parse(note);
+			this.errors.addAll(result.errors());
+			result.notes().forEach(this.accounts::addNote);
+			result.problems().forEach(this.listener.showsProblems() ? this.accounts::addProblem : this.errors::add);
 		}
 		rest.writeBytes(pass(parts.data()));
 		if (!this.checksums.isBetweenFiles()) {
@@ -255,6 +258,11 @@ public final class MergedBackup extends ProducedStream {
 	public interface Listener {
 
 		void failed(EngineException failure);
+
+		/** Whether its client would notice the problems in the manifest. */
+		default boolean showsProblems() {
+			return false;
+		}
 
 		/** The reader has taken all bytes. The manifest can still name missing data. */
 		default void ended(BackupManifest manifest) {

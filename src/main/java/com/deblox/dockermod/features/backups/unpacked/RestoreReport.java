@@ -28,6 +28,7 @@ public final class RestoreReport {
 		this.json.put("dockerInstance", node.value()).put("started", false);
 		List.of("volumes", "folders", "loaded").forEach(this.json::putArray);
 		manifest.errors().forEach((error) -> fail("The backup had this error: " + error));
+		manifest.notes().forEach((note) -> warn("The backup had this note: " + note));
 	}
 
 	public void warn(String text) {

@@ -38,6 +38,8 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 /**
  * Tests how {@link Backups} divides the data among hosts, and how {@link MergedBackup}
@@ -125,6 +127,30 @@ class BackupsTests {
 			}
 		}
 		assertThat(this.failures).isEmpty();
+	}
+
+	@Test
+	void notesAndProblemsAreErrorsOnlyForThoseWhoWouldMissThem() throws IOException {
+		PartResult result = new PartResult(List.of(), List.of("log\ngrew."), List.of("db is down."));
+		BackupManifest today = manifestAfter(result, true, true);
+		assertThat(new PartResult(today.errors(), today.notes(), today.problems())).isEqualTo(result);
+		assertThat(manifestAfter(result, true, false).errors()).as("an older command").containsExactly("db is down.");
+		assertThat(manifestAfter(result, false, true).errors()).as("an older node")
+			.containsExactly("log grew. db is down.");
+		assertThat(manifestAfter(new PartResult(List.of("lacks a"), List.of(), List.of()), true, true).errors())
+			.containsExactly("lacks a");
+	}
+
+	private static BackupManifest manifestAfter(PartResult result, boolean asJson, boolean showsProblems)
+			throws IOException {
+		MergedBackup.Listener client = mock();
+		when(client.showsProblems()).thenReturn(showsProblems);
+		InputStream part = new ByteArrayInputStream(
+				join(archive("one", new byte[1]), Objects.requireNonNull(result.toLine(asJson))));
+		try (InputStream merged = new MergedBackup(List.of(() -> new EngineResponse(A, 200, Map.of(), part, () -> {
+		})), null, BackupManifest.empty(), List.of(), client, null)) {
+			return new BackupManifest(Objects.requireNonNull(new CheckedBackup(merged).readManifest()));
+		}
 	}
 
 	@Test

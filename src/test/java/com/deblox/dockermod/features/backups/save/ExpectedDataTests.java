@@ -5,15 +5,20 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.archive.SavedContainer;
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
+import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -27,6 +32,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -99,6 +106,58 @@ class ExpectedDataTests {
 				"b has an older version of DockerMod, which ignores the label dockermod.backup of db");
 		assertThatNoException().isThrownBy(() -> checkLabels("db", List.of("db")));
 		assertThatNoException().isThrownBy(() -> checkLabels("web", List.of()));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			web    | b | ''               | p_dockermod-files | p_dockermod-files | true
+			web    | b | ''               | /srv/p/conf       | p_dockermod-files | true
+			web    | b | ''               | /srv/p/data       | p_dockermod-files | false
+			web    | b | ''               | /opt/conf         | p_dockermod-files | false
+			web    | b | ''               | external          | p_dockermod-files | false
+			web    | b | ''               | /srv/p/conf       | p_unmounted       | false
+			web    | b | ANONYMOUS_VOLUME | /srv/p/conf       | p_dockermod-files | false
+			web    | b | UNKNOWN          | /srv/p/conf       | p_dockermod-files | false
+			web    | c | ''               | /srv/p/conf       | p_dockermod-files | false
+			dumper | b | ''               | p_dockermod-files | p_dockermod-files | false
+			orphan | b | ''               | p_dockermod-files | p_dockermod-files | false
+			""")
+	void lostHostCostsNothingOnlyIfItIsKnownToHaveNoData(String service, String home, String traits, String mounted,
+			String volume, boolean costsNothing) {
+		services(
+				"""
+						'dumper': {'labels': {'dockermod.backup.dump': 'dump'}},
+						'web': {'volumes': [{'type': 'bind', 'source': '/srv/p/conf', 'read_only': true},
+						  {'type': 'bind', 'source': '/opt/conf', 'read_only': true}, {'type': 'bind', 'source': '/srv/p/data'}]}""");
+		NodeName lost = new NodeName("c");
+		ContainerIndex containers = mock();
+		when(containers.byProject("p")).thenReturn(List.of(new ContainerEntry("id", lost, List.of(), "image", "running",
+				null, null, 0, Map.of(Labels.SERVICE, service, Labels.HOME, home, ReplicaTrait.KEY, traits), 1,
+				List.of(), List.of(mounted))));
+		when(this.resources.volumes()).thenReturn(List
+			.of(new ResourceEntry(ResourceEntry.Kind.VOLUME, volume, lost, "p", null, VolumeStorage.HOST, null, SELF)));
+		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), null, null,
+				null, null, null, FILES, null);
+		assertThat(new ExpectedData(containers, this.resources, this.hosts, mock(), this.projects, mock(), mock(),
+				this.rules, mock())
+			.needsNothingFrom(lost, List.of(plan), RequestContext.ofNode())).isEqualTo(costsNothing);
+	}
+
+	@Test
+	void liveCopyOfAServerIsAnErrorUnlikeThatOfItsClient() {
+		ObjectNode db = json(
+				"""
+						{'Id': 'db', 'Name': '/db', 'State': {'Running': true, 'Status': 'running'}, 'Config': {'Env': ['PGDATA=/d/18']},
+						 'Mounts': [{'Type': 'volume', 'Name': 'data', 'Destination': '/d', 'RW': true}]}""");
+		when(this.host.listContainers()).thenReturn(List.of(new ContainerSummary(db)));
+		when(this.host.client().find("db")).thenReturn(new ContainerDetails(db));
+		when(this.host.client().findImageOf(any())).thenReturn(new ImageDetails(db));
+		DataWriters writers = new DataWriters(this.host, List.of("data"), List.of(), List.of(), List.of());
+		hostHas("data", "d");
+		assertThat(writers.findOpenDatabases(List.of())).singleElement().asString().contains("database of db");
+		assertThat(writers.findOpenDatabases(List.of("volumes/data/18"))).isEmpty();
+		hostHas("other", "d");
+		assertThat(writers.findOpenDatabases(List.of())).isEmpty();
 	}
 
 	private void checkLabels(String saved, List<String> stopped) {
