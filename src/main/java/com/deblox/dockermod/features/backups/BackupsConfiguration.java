@@ -6,6 +6,7 @@ import java.time.Duration;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.DataSwap;
@@ -41,7 +42,8 @@ import org.springframework.context.annotation.Import;
 		DataSwap.Settlement.class, BackupImages.class, Backups.class, BackupPlanner.class, BackupSequence.class,
 		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
 		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,
-		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, FormerManifest.class, DumpLoader.class })
+		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, FormerManifest.class, DumpLoader.class,
+		BackupLabelCheck.class })
 class BackupsConfiguration {
 
 	@Bean

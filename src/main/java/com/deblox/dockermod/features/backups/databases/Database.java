@@ -36,9 +36,28 @@ public record Database(Kind kind, List<String> paths) {
 	}
 
 	static Database parse(String label, ContainerDetails container) {
+		Database database = read(label, container);
+		for (String path : database.paths()) {
+			// SQLite's journals lie beside its file
+			String folder = (database.kind() == Kind.SQLITE) ? UnixPaths.parent(path) : path;
+			Optional<MountPoint> mount = DatabasePaths.mountOf(container, folder);
+			if (mount.isEmpty() || !mount.equals(DatabasePaths.mountOf(container, path))) {
+				throw DataHost.refusal(describe(label, container) + ", but " + BadRequests.shown(path)
+						+ " lies in no writable volume or folder: mount one, or name the right path after "
+						+ database.kind().word() + ":");
+			}
+		}
+		return database;
+	}
+
+	private static String describe(String label, ContainerDetails container) {
+		return "The label " + Labels.BACKUP + " of " + container.name() + " is \"" + BadRequests.shown(label) + "\"";
+	}
+
+	/** Reads a label without a look at the mounts. */
+	static Database read(String label, ContainerDetails container) {
 		String[] parts = label.split(":", 2);
-		String wrong = "The label " + Labels.BACKUP + " of " + container.name() + " is \"" + BadRequests.shown(label)
-				+ "\"";
+		String wrong = describe(label, container);
 		Kind kind = Stream.of(Kind.values())
 			.filter((one) -> one.word().equals(parts[0]))
 			.findFirst()
@@ -51,16 +70,6 @@ public record Database(Kind kind, List<String> paths) {
 		if (paths.isEmpty() || (paths.size() > 1 && kind != Kind.SQLITE)) {
 			throw DataHost
 				.refusal(wrong + ": name the database's path in the container, as in " + kind.word() + ":/data/db");
-		}
-		for (String path : paths) {
-			// SQLite's journals lie beside its file
-			String folder = (kind == Kind.SQLITE) ? UnixPaths.parent(path) : path;
-			Optional<MountPoint> mount = DatabasePaths.mountOf(container, folder);
-			if (mount.isEmpty() || !mount.equals(DatabasePaths.mountOf(container, path))) {
-				throw DataHost.refusal(wrong + ", but " + BadRequests.shown(path)
-						+ " lies in no writable volume or folder: mount one, or name the right path after "
-						+ kind.word() + ":");
-			}
 		}
 		return new Database(kind, paths);
 	}

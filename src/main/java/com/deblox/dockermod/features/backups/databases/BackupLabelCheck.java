@@ -1,0 +1,95 @@
+package com.deblox.dockermod.features.backups.databases;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
+import com.deblox.dockermod.features.helpers.DataHost;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Warns a deploy of the labels for which each backup of its project would be refused. It
+ * gives the backup's own rules the container that a service will get.
+ */
+public final class BackupLabelCheck implements FeatureCheck {
+
+	@Override
+	public void checkPlan(Planned deploy) {
+		deploy.model()
+			.allServices()
+			.filter((service) -> has(service, Labels.BACKUP) || has(service, Labels.DUMP))
+			.forEach((service) -> {
+				ImageDetails image = deploy.images().apply(deploy.model().imageOf(service.name()));
+				try {
+					check(service, image);
+				}
+				catch (EngineException ex) {
+					deploy.findings().warn(ex.getMessage() + ". Until then, each backup of the project fails.");
+				}
+			});
+	}
+
+	@Override
+	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
+			Consumer<String> output) {
+		return List.of();
+	}
+
+	private static void check(ComposeService service, ImageDetails image) {
+		ContainerDetails container = containerOf(service, image);
+		// an image that no host has yet can declare any volume
+		boolean knowsMounts = !image.isMissing() && !service.has("volumes_from");
+		if (has(service, Labels.BACKUP)) {
+			String label = service.label(Labels.BACKUP).strip();
+			Database database = knowsMounts ? Database.parse(label, container) : Database.read(label, container);
+			if (!database.isDumped() && has(service, Labels.DUMP)) {
+				throw DataHost.refusal("The service " + service.name() + " has the labels " + Labels.BACKUP + " and "
+						+ Labels.DUMP + ": remove one of them");
+			}
+		}
+		else if (!has(service, Labels.LOAD)) {
+			throw DataHost.refusal("No restore could load the dump of the service " + service.name()
+					+ ": add the label " + Labels.LOAD);
+		}
+		else if (knowsMounts) {
+			DatabasePaths.of(container, image, service.label(Labels.DUMP_REPLACES).strip());
+		}
+	}
+
+	private static boolean has(ComposeService service, String label) {
+		return !service.label(label).isBlank();
+	}
+
+	private static ContainerDetails containerOf(ComposeService service, ImageDetails image) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode().put("Name", "/the service " + service.name());
+		String ofImage = image.isMissing() ? "/unknown"
+				: DatabasePaths.variable(image.config(), DatabasePaths.PGDATA).findFirst().orElse("");
+		json.putObject("Config")
+			.putArray("Env")
+			.add(DatabasePaths.PGDATA + "=" + service.environment().getOrDefault(DatabasePaths.PGDATA, ofImage));
+		Map<String, Boolean> stores = new TreeMap<>();
+		image.volumePaths().forEach((path) -> stores.put(UnixPaths.clean(path), true));
+		service.tmpfsPaths().forEach((path) -> stores.put(path, false));
+		service.mounts()
+			.forEach((mount) -> stores.put(mount.destination(),
+					!mount.isReadOnly() && (mount.isVolume() || mount.isBind())));
+		stores.forEach((path, isWritable) -> json.withArrayProperty("Mounts")
+			.addObject()
+			.put("Type", "volume")
+			.put("Destination", path)
+			.put("RW", isWritable));
+		return new ContainerDetails(json);
+	}
+
+}
