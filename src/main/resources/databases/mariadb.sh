@@ -1,6 +1,8 @@
 # shellcheck shell=sh
 # Prints a tar archive of the data directory $1 of a running MariaDB. A copy opens only after it is prepared, which needs a folder.
 sql() { mariadb -uroot -NBe "$1"; }
+# Some images, such as linuxserver's, give the password only to the root of other hosts.
+if ! sql 'DO 0' 2>/dev/null && (unset MYSQL_PWD && sql 'DO 0' 2>/dev/null); then unset MYSQL_PWD; fi
 data=$(sql 'SELECT @@datadir') ||
   fail "root cannot sign in: set MARIADB_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD_FILE to its present password, or remove the label and use --stop"
 [ "$data" = "$1/" ] || fail "the server has its data in $data: write mariadb:$data in the label"

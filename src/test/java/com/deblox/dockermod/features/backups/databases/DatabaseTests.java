@@ -128,6 +128,16 @@ class DatabaseTests {
 		assertThat(run("stat -c %u:%g:%a volumes/v/db")).isEqualTo(run("stat -c %u:%g:%a app.db"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "word, has its data in /config/", "'', has its data in /config/", "other, root cannot sign in" })
+	void mariadbSignsInWithRootsPasswordOrWithoutOne(String password, String result) throws Exception {
+		Files.writeString(this.folder.resolve("save"),
+				"MYSQL_ROOT_PASSWORD=word; mariadb() { [ \"${MYSQL_PWD-}\" = '" + password
+						+ "' ] && { [ \"$3\" = 'DO 0' ] || echo /config/; }; }\n"
+						+ new Database(Database.Kind.MARIADB, List.of("/no/data")).saveCommand());
+		assertThat(run("! sh -e save")).contains(result);
+	}
+
 	@Test
 	void databaseBehindALinkIsRefused() throws Exception {
 		assertThat(run("mkdir -p v/real/db; ln -s real v/link; bash $0 direct v/real/db; ! bash $0 direct v/link/db"))
