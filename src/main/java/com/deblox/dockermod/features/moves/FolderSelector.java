@@ -158,14 +158,20 @@ public final class FolderSelector {
 				.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
 		}
 		else if (HostPaths.isInVolume(path) && (isBackup || isWritten(path))) {
-			this.missing.add("A container mounts " + path
-					+ " as a folder: take that volume by its name, and leave this path out (--leave).");
+			this.missing.add("A container mounts " + path + " as a folder: take that volume by its name, and "
+					+ howToLeave(isBackup));
 		}
 		else if (isBackup && !HostPaths.isOfKernel(real)) {
 			this.missing.add("A container mounts " + path + ", which belongs to its host, and is not saved: "
 					+ "if it has no data of yours, name its mount in the label " + Labels.BACKUP_LEAVE
 					+ ". A single backup can also leave it out (--leave " + path + ").");
 		}
+	}
+
+	/** The nightly backup has no {@code --leave}, and a move reads no label. */
+	private static String howToLeave(boolean isBackup) {
+		return isBackup ? "name this mount in the label " + Labels.BACKUP_LEAVE + "."
+				: "leave this path out (--leave).";
 	}
 
 	/** Returns the paths that the copy leaves out of the chosen folders. */

@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
@@ -331,8 +332,8 @@ public final class Backups {
 			}
 			if (first != null && plan.stops()) {
 				throw DataHost.refusal("Containers on " + first + " and " + node + " share " + source
-						+ ", and a backup stops those of one host at a time: stop them yourself, or leave it out (--leave "
-						+ source + ")");
+						+ ", and a backup stops those of one host at a time: stop them yourself, or name its mounts in the label "
+						+ Labels.BACKUP_LEAVE);
 			}
 		}));
 		plans.forEach((node, plan) -> {

@@ -79,7 +79,7 @@ class BackupsTests {
 			.withMessageContaining("each have their own data");
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> divide(Map.of("/nfs", "shared"), Map.of("/nfs", "shared"), true))
-			.withMessageContaining("stop them yourself");
+			.withMessageEndingWith("stop them yourself, or name its mounts in the label dockermod.backup.leave");
 	}
 
 	@Test
