@@ -131,6 +131,14 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		});
 	}
 
+	/**
+	 * A night exports the cluster before it ends, so with the result of the night before.
+	 */
+	void forgetImportedFailure() {
+		this.records.change(BackupSubject.CLUSTER, (last) -> new BackupRecord(last.subject(), last.changed() + 1,
+				last.completed(), "", last.daemon(), last.restore(), last.nightly()));
+	}
+
 	void ended(String error) {
 		if (!clusterId().isEmpty()) {
 			this.records.change(BackupSubject.CLUSTER, (last) -> last.ended(this.clock.millis(), error, null));

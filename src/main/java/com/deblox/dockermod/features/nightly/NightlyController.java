@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -153,7 +154,11 @@ class NightlyController {
 			ObservedRequests.onlyReads(request);
 		}
 		else {
+			String before = this.nightly.clusterId();
 			known.forEach((part) -> part.restore(saved.path(part.name()), lacks::add));
+			if (!Objects.equals(before, this.nightly.clusterId())) {
+				this.nightly.forgetImportedFailure();
+			}
 		}
 		return Map.of("errors", lacks);
 	}

@@ -54,6 +54,15 @@ class NightlyBackupsTests {
 	}
 
 	@Test
+	void restoredClusterShowsNoOldFailureAndStillExpectsANight() {
+		at(0).expect(true);
+		at(1).ended("no storage");
+		at(2).forgetImportedFailure();
+		assertThat(at(2).problems()).isEmpty();
+		assertThat(at(28).problems()).extracting(Problem::kind).containsExactly(Problem.Kind.BACKUP_OVERDUE);
+	}
+
+	@Test
 	void formerNamesPassOnInASecondRestore() {
 		at(0).expect(true);
 		at(0).addSuccessors(Map.of("first", "second", "same", "same"));
