@@ -65,7 +65,11 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 
 	@Override
 	public boolean isShared(String path) {
-		return isIn(path, SAME_EVERYWHERE) || isIn(path, this.sharedFolders) || FileVolume.isName(path);
+		return isTimeZone(path) || isIn(path, this.sharedFolders) || FileVolume.isName(path);
+	}
+
+	public static boolean isTimeZone(String path) {
+		return isIn(path, SAME_EVERYWHERE);
 	}
 
 	private static boolean isIn(String path, List<String> folders) {

@@ -54,6 +54,10 @@ final class ShopArchive {
 				mount("web", "nfs", "/nfs").put("copy", "volumes/nfs.copy");
 				this.manifest.withArray("volumes").add(json("{'Name': 'nfs.copy', 'CopyOf': 'nfs'}"));
 			}
+			case "time-zone" -> {
+				mount("web", "/etc/localtime", "/etc/localtime");
+				this.manifest.withArray("folders").add("/etc/localtime");
+			}
 			case "system" -> {
 				mount("web", "/etc/app", "/etc/app");
 				this.manifest.withArray("folders").add("/etc/app");

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.archive.SavedVolume;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.placement.PlacementProperties;
 
 /**
  * What a plan tells the user.
@@ -26,8 +27,11 @@ public record RestoreNotes(List<String> warnings, List<String> errors) {
 		this.errors.add(text);
 	}
 
-	/** Notes a path of the system that the restore skips. */
+	/** Notes a path of the system that the restore skips, other than the time zone. */
 	void keepsOwn(NodeName node, String path, boolean isData) {
+		if (PlacementProperties.isTimeZone(path)) {
+			return;
+		}
 		(isData ? this.errors : this.warnings)
 			.add(node + " keeps its own " + path + ". To get that of the backup, unpack it with tar."
 					+ (isData ? " If you do not need it, add --leave " + path + "." : ""));
