@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
@@ -62,7 +64,14 @@ public final class ProjectsCommand implements Callable<Integer> {
 			return ExitStatus.SUCCESS;
 		}
 		Instant now = this.parent.environment().clock().instant();
-		for (JsonNode project : response.path("projects")) {
+		List<JsonNode> projects = new ArrayList<>(response.path("projects").valueStream().toList());
+		// scripts pass the names on to commands that take only the caller's projects
+		if (!this.output.isSet() && !output.isSet()) {
+			response.path("ofUsers")
+				.forEach((project) -> projects
+					.add(((ObjectNode) project).put("name", text(project, "owner") + "/" + text(project, "name"))));
+		}
+		for (JsonNode project : projects) {
 			listing.row(text(project, "name"), text(project, "dockerInstance"),
 					TextFormat.ago(project.path("changed"), now), TextFormat.person(project.path("by")),
 					TextFormat.ago(project.at("/backup/completed"), now)

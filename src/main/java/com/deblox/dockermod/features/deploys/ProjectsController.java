@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deployed;
@@ -41,9 +42,11 @@ class ProjectsController {
 	}
 
 	@GetMapping("/cluster/projects")
-	Map<String, List<Projects.Listed>> list(@RequestParam(defaultValue = "false") boolean all,
-			HttpServletRequest request) {
-		return Map.of("projects", this.projects.list(all, this.backups, ObservedRequests.context(request)));
+	Map<String, List<?>> list(@RequestParam(defaultValue = "false") boolean all, HttpServletRequest request) {
+		RequestContext context = ObservedRequests.context(request);
+		List<Projects.Listed> own = this.projects.list(all, this.backups, context);
+		return (all && context.caller().isAdmin()) ? Map.of("projects", own, "ofUsers", this.backups.ofUsers())
+				: Map.of("projects", own);
 	}
 
 	@GetMapping("/cluster/projects/{name}/files")

@@ -100,6 +100,15 @@ class ListOptionsTests {
 	}
 
 	@Test
+	void projectsOfUsersAreOnlyInTheTable() {
+		this.node.json("/cluster/projects",
+				"""
+						{"projects": [{"name": "shop"}], "ofUsers": [{"name": "blog", "owner": "ann", "backup": {"failed": "x"}}]}""");
+		assertThat(run("projects").out()).contains("shop").containsPattern("ann/blog .*failed since");
+		assertThat(run("projects -q").out()).isEqualTo("shop\n");
+	}
+
+	@Test
 	void problemsPrintsATableOrASentence() {
 		this.node.json("/cluster/problems", """
 				{"total": 3, "problems": [{"kind": "failed", "name": "web", "dockerInstance": "node2",

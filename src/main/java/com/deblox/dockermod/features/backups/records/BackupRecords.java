@@ -185,6 +185,16 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 			.orElse(null);
 	}
 
+	@Override
+	public List<OfUser> ofUsers() {
+		return this.subjects.projects()
+			.stream()
+			.filter((one) -> !one.subject().owner().isEmpty() && !isCopy(one.subject()))
+			.map((one) -> new ProjectId(one.subject().name(), one.subject().owner(), one.home().value()))
+			.map((id) -> new OfUser(id.name(), id.owner(), id.node(), of(id)))
+			.toList();
+	}
+
 	private static LastRestore show(BackupRecord.Restore last) {
 		return new LastRestore((last.worked() > 0) ? Instant.ofEpochMilli(last.worked()).toString() : null,
 				last.error().isEmpty() ? null : Instant.ofEpochMilli(last.ended()).toString(),

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -103,6 +104,16 @@ class BackupRecordsTests {
 		hostHas("second");
 		hostHas("third");
 		assertThat(recordsAt(1).findLost()).as("after its removal").isEmpty();
+	}
+
+	@Test
+	void projectsOfUsersAreListedWithTheirBackups() {
+		add("site", "a", "a");
+		this.containers.add(new ContainerEntry("id", new NodeName("a"), List.of(), "image", "running",
+				Map.of(Labels.PROJECT, "shop", Caller.OWNER, "ann"), 1, List.of()));
+		recordsAt(0).note(SHOP, "");
+		assertThat(recordsAt(0).ofUsers()).containsExactly(new LastBackups.OfUser("shop", "ann", "a",
+				new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null)));
 	}
 
 	@Test
