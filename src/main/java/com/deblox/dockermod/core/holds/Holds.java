@@ -7,6 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -89,9 +90,17 @@ public final class Holds {
 
 	/** Whether a change of a project runs, or has yet to be settled. */
 	public boolean isChanging(String owner, String project) {
+		return changesOf(owner, project).findAny().isPresent();
+	}
+
+	public boolean isRestoring(String owner, String project) {
+		return changesOf(owner, project).anyMatch((hold) -> hold.change().kind() == ProjectChange.Kind.RESTORE);
+	}
+
+	private Stream<HoldRecord> changesOf(String owner, String project) {
 		HoldScope scope = HoldScope.project(owner, project, HoldScope.ANYWHERE);
 		return this.store.all()
-			.anyMatch((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
+			.filter((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
 					&& hold.change().scopes().stream().anyMatch(scope::overlaps));
 	}
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.placement;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,8 +13,10 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
@@ -38,13 +41,16 @@ final class IndexedLocations implements Locations {
 
 	private final Nodes nodes;
 
+	private final Holds holds;
+
 	IndexedLocations(Placement placement, ContainerIndex containers, ResourceIndex resources, PlaceClaims claims,
-			Nodes nodes) {
+			Nodes nodes, Holds holds) {
 		this.placement = placement;
 		this.containers = containers;
 		this.resources = resources;
 		this.claims = claims;
 		this.nodes = nodes;
+		this.holds = holds;
 	}
 
 	@Override
@@ -120,6 +126,10 @@ final class IndexedLocations implements Locations {
 		ContainerEntry old = (order.name() != null && order.hostPaths().stream().anyMatch(isOfHost))
 				? this.containers.formerly(order.name()) : null;
 		if (old == null || old.files() == null || old.node().equals(node) || !order.caller().owns(old.owner())) {
+			return List.of();
+		}
+		// a restore brings the files along
+		if (this.holds.isRestoring(Objects.toString(old.owner(), ""), old.labels().getOrDefault(Labels.PROJECT, ""))) {
 			return List.of();
 		}
 		return old.files()

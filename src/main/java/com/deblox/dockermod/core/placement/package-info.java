@@ -21,7 +21,7 @@
  */
 @ApplicationModule(id = "placement",
 		allowedDependencies = { "tasks", "index", "networks", "routing", "membership", "capacity", "docker", "client",
-				"engine", "formats", "labels", "linux", "settings" })
+				"engine", "formats", "labels", "linux", "settings", "holds" })
 @NullMarked
 package com.deblox.dockermod.core.placement;
 

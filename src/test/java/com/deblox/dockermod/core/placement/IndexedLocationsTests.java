@@ -9,6 +9,11 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.index.ResourceEntry;
@@ -36,10 +41,12 @@ class IndexedLocationsTests {
 
 	private final Locations locations;
 
+	private final Holds holds = new TestHolds("a").holds;
+
 	IndexedLocationsTests(RoutingCluster cluster) {
 		this.cluster = cluster;
 		this.locations = new IndexedLocations(cluster.placement, cluster.index,
-				IndexFixtures.resourceIndex(cluster.resources), cluster.places, cluster.nodeA.nodes);
+				IndexFixtures.resourceIndex(cluster.resources), cluster.places, cluster.nodeA.nodes, this.holds);
 	}
 
 	@Test
@@ -130,7 +137,7 @@ class IndexedLocationsTests {
 	@Test
 	void warningsWhenSuccessorWithOtherFoldersIsElsewhereNameTheOldNode() {
 		this.cluster.containers.put("1", new ContainerEntry("1", RoutingCluster.B, List.of("site"), "alpine", "running",
-				null, null, 0, Map.of(), 1, List.of(), List.of("/srv/v1")));
+				null, null, 0, Map.of(Labels.PROJECT, "site"), 1, List.of(), List.of("/srv/v1")));
 		this.cluster.containers.remove("1");
 		CreateOrder order = new CreateOrder(
 				(ObjectNode) JsonMapper.shared().readTree("{\"HostConfig\":{\"Binds\":[\"/srv/v2:/app\"]}}"), "site",
@@ -139,6 +146,13 @@ class IndexedLocationsTests {
 			.asString()
 			.contains("/srv/v1 of b", "constraint:node==b");
 		assertThat(this.locations.warnings(order, RoutingCluster.B)).isEmpty();
+		for (ProjectChange.Kind kind : List.of(ProjectChange.Kind.DEPLOY, ProjectChange.Kind.RESTORE)) {
+			try (Hold _ = this.holds
+				.take(ProjectChange.of(kind, Requests.ORIGIN, List.of(HoldScope.project("", "site", "a"))))) {
+				assertThat(this.locations.warnings(order, RoutingCluster.A))
+					.hasSize((kind == ProjectChange.Kind.RESTORE) ? 0 : 1);
+			}
+		}
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.Objects;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.routing.FakeDocker;
@@ -37,7 +38,8 @@ class OriginalFinderTests {
 	OriginalFinderTests(RoutingCluster cluster) {
 		this.cluster = cluster;
 		this.locations = new IndexedLocations(cluster.placement, cluster.index,
-				IndexFixtures.resourceIndex(cluster.resources), cluster.places, cluster.nodeA.nodes);
+				IndexFixtures.resourceIndex(cluster.resources), cluster.places, cluster.nodeA.nodes,
+				new TestHolds("a").holds);
 	}
 
 	/** As Watchtower does. */
