@@ -238,6 +238,26 @@ class DeployCrashTests {
 		assertThat(shop.checkWhole("")).isEqualTo("1");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "db, true", "web, true", "db, false" })
+	void rollbackWhenOldContainerIsUnhealthyIsCompleteOnlyIfItWasSoBefore(String service, boolean wasUnhealthy) {
+		Shop shop = Shop.running();
+		shop.host.daemon.containers()
+			.stream()
+			.filter((one) -> new ContainerDetails(one).name().contains(service))
+			.forEach((one) -> {
+				one.withArray("/Config/Env").add("CHECK=BAD");
+				one.withObject("/State/Health").put("Status", wasUnhealthy ? "unhealthy" : "healthy");
+			});
+		String last = """
+				"services": {"last": {"image": "last", "environment": {"V": "BAD"},
+				"depends_on": {"web": {"condition": "service_healthy"}}},""";
+		String file = Shop.FILE.formatted("2", "2").replace("\"services\": {", last);
+		assertThat(shop.deploy(Map.of("site.conf", "2", "compose.yaml", file))).contains("shop-last-1 has failed",
+				wasUnhealthy ? "is rolled back" : "is not complete");
+		assertThat(shop.checkWhole("")).isEqualTo("1");
+	}
+
 	/** Returns a project whose old database the daemon does not start. */
 	private static Shop stuck() {
 		Shop shop = Shop.running();

@@ -249,6 +249,14 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 			return this.replicas.stream().anyMatch((one) -> one.runs() && one.name().equals(container.name()));
 		}
 
+		/** Whether an old container, retired or not, was unwell before the deploy. */
+		public boolean wasUnwell(ContainerView container) {
+			return this.replicas.stream()
+				.filter((one) -> Boolean.TRUE.equals(one.unwell()))
+				.map(Replica::name)
+				.anyMatch((name) -> List.of(name, retiredName(name)).contains(container.name()));
+		}
+
 		/** Finds the entry of a container that the deploy has retired. */
 		public Optional<Replica> findRetired(ContainerView container) {
 			return this.replicas.stream()
@@ -302,11 +310,14 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 * @param runs whether a rollback has to make it run
 	 * @param policy its restart policy
 	 * @param overlaps whether it may run beside its successor
+	 * @param unwell whether it kept restarting, or failed its health check. Older nodes
+	 * do not write it
 	 */
-	public record Replica(String name, String node, boolean runs, JsonNode policy, boolean overlaps) {
+	public record Replica(String name, String node, boolean runs, JsonNode policy, boolean overlaps,
+			@Nullable Boolean unwell) {
 
 		public Replica settled() {
-			return new Replica(this.name, this.node, false, this.policy, this.overlaps);
+			return new Replica(this.name, this.node, false, this.policy, this.overlaps, this.unwell);
 		}
 
 	}

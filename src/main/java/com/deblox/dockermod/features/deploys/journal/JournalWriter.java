@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -97,9 +98,10 @@ public final class JournalWriter {
 			boolean overlaps = plan.steps()
 				.stream()
 				.anyMatch((step) -> step.service().equals(service) && step.startsFirst() && !step.limited());
+			boolean isUnwell = mustRun && (!one.isWell() || new EarlyChecks(one).isUnhealthy());
 			inspected.add(one);
 			replicas.add(new Deploy.Replica(one.name(), ProjectContainers.nodeOf(row).value(), mustRun,
-					one.restartPolicy(), overlaps));
+					one.restartPolicy(), overlaps, isUnwell));
 		}
 		this.before = inspected;
 		record(this.deploy.with(journal().with(replicas, this.places.unavailableHosts())));

@@ -237,7 +237,7 @@ final class DeployRollback {
 	}
 
 	private void start(ContainerDetails old, String name, List<ContainerDetails> serving) {
-		boolean mustBeWell = serving.stream().anyMatch(ContainerDetails::isWell);
+		boolean mustBeWell = !this.journal.wasUnwell(old) && serving.stream().anyMatch(ContainerDetails::isWell);
 		this.progress.print(name, "Starting the old one");
 		this.retirement.restart(old, this.lifecycle.traffic());
 		try {
@@ -259,6 +259,9 @@ final class DeployRollback {
 	}
 
 	private void checkAgain(ContainerDetails old) {
+		if (isAsBefore(old)) {
+			return;
+		}
 		if (!this.client.inspect(old.id()).isRunningOrRestarting()) {
 			this.client.start(old.id());
 		}
@@ -270,8 +273,15 @@ final class DeployRollback {
 				.ifPresent((text) -> this.unwell.add("this: " + text));
 		}
 		catch (DeployFailure ex) {
-			this.unwell.add("this: " + ex.getMessage());
+			if (!isAsBefore(old)) {
+				this.unwell.add("this: " + ex.getMessage());
+			}
 		}
+	}
+
+	/** A container that was unwell need not get well, but it must not stay stopped. */
+	private boolean isAsBefore(ContainerDetails old) {
+		return this.journal.wasUnwell(old) && this.client.inspect(old.id()).isRunningOrRestarting();
 	}
 
 	private void remove(List<ContainerDetails> created) {

@@ -82,7 +82,8 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 						&& this.deploy.described().changes().containsKey(one.label(Labels.SERVICE))) {
 					this.client.stop(one);
 				}
-				while (one.isWell() && Stream.ofNullable(this.client.find(one.id())).anyMatch((now) -> !now.isWell())) {
+				boolean wasWell = one.isWell() && !Objects.requireNonNull(this.deploy.journal()).wasUnwell(one);
+				while (wasWell && Stream.ofNullable(this.client.find(one.id())).anyMatch((now) -> !now.isWell())) {
 					if (deadline.isExpired()) {
 						return Optional
 							.of(one.name() + ", which was well before, and is not now: read its log, and restart it");
