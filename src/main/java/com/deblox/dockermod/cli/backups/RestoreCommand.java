@@ -76,7 +76,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private @Nullable String copy;
 
 	@Option(names = "--skip", paramLabel = "SERVICE",
-			description = "Leave this service out of the copy. Can be repeated")
+			description = "Leave this service stopped, so that the data comes back even if the service fails. With --as, the copy lacks it. Can be repeated")
 	private List<String> skipped = new ArrayList<>();
 
 	@Option(names = "--leave", paramLabel = "PATH",
@@ -91,6 +91,9 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (this.copy != null) {
 			checkKnowsCopies();
 			this.start = true;
+		}
+		else if (!this.skipped.isEmpty()) {
+			checkKnowsSkips();
 		}
 		this.start |= this.replace || this.undo;
 		JsonNode result = this.undo ? send(InputStream.nullInputStream())
@@ -125,6 +128,16 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (!this.parent.node().get(DockerPath.of("openapi")).path("paths").path("/cluster/backups").has("get")) {
 			throw new CommandException(ExitStatus.FAILED,
 					"The node that you are connected to has an older version of DockerMod, which cannot restore a project under another name: upgrade it first");
+		}
+	}
+
+	private void checkKnowsSkips() {
+		if (!this.parent.node()
+			.get(DockerPath.of("openapi"))
+			.at("/components/schemas/RestoredVolumes/properties")
+			.has("skipped")) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The node that you are connected to has an older version of DockerMod, which takes --skip only with --as: upgrade it first");
 		}
 	}
 

@@ -53,14 +53,18 @@ record RestoreOutput(DockerModCommand command, JsonNode result, boolean dryRun, 
 	private void printStart() {
 		String subject = (this.copy != null) ? "The copy" : "The project";
 		String home = CliJson.text(this.result, "dockerInstance");
+		List<String> skipped = CliJson.texts(this.result, "skipped");
 		if (this.dryRun) {
 			say(subject + " would be deployed on " + home + ".");
 			this.result.path("services")
-				.forEachEntry((name, action) -> say("  service " + name + ": " + action.asString("")));
+				.forEachEntry((name, action) -> say("  service " + name + ": " + action.asString("")
+						+ (skipped.contains(name) ? ", and leave stopped" : "")));
 			return;
 		}
 		if (this.result.path("started").asBoolean(false)) {
 			say(subject + " runs on " + home + ".");
+			skipped
+				.forEach((name) -> say("The service " + name + " is stopped: 'docker start' starts its containers."));
 		}
 		if (this.copy != null) {
 			say("To remove the copy with its data, run 'docker compose -p " + this.copy + " down --volumes'.");

@@ -41,7 +41,10 @@ public enum Capability {
 	BACKUP_TRIES,
 
 	/** It recognizes an image in whichever order a daemon writes its keys. */
-	IMAGE_SPELLINGS;
+	IMAGE_SPELLINGS,
+
+	/** It leaves a service stopped in a restore that makes no copy. */
+	RESTORE_SKIPS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

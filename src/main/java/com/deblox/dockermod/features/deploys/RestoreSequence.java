@@ -75,6 +75,7 @@ record RestoreSequence(DeployPreparation preparation, DeployChecks checks, Journ
 			journal.record(this.entries.success(run, journal.deploy(), List.of(), rollout.readOldLogs()));
 		}
 		catch (DaemonError | EngineException ex) {
+			data.noteFailed(DeployFailure.servicesOf(ex));
 			throw keepsData(run, data, reached) ? keepData(data, journal, ex) : rollBack(run, journal, ex);
 		}
 		this.endings.discardOld(run, journal.deploy(), List.of());

@@ -3,9 +3,11 @@ package com.deblox.dockermod.features.backups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,41 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 			.contains("web would get no data");
 		assertThat(dockermod(1, "restore", tar, "--replace", "--leave", "shop_data", "--dry-run").err())
 			.contains("only a part of the database of shop-db-1");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void yesterdayComesBackWithoutAServiceThatWasNeverHealthy() throws IOException {
+		Path project = write("shop", 1, """
+				services:
+				  db: {image: busybox, IDLE, volumes: ['data:/d'], DUMPED}
+				  side: {image: busybox, command: sleep 100000, stop_signal: KILL, volumes: [/own], configs: [word],
+				    healthcheck: {test: curl localhost, interval: 200ms, start_period: 200ms, retries: 1}}
+				  web: {image: busybox, IDLE, depends_on: [db, side]}
+				configs: {word: {content: hello}}
+				volumes: {data: {}}
+				""");
+		Lab.execute(
+				List.of("script/cluster", "docker", "compose", "--project-directory", project.toString(), "up", "-d"));
+		await(30).until(() -> docker("inspect -f {{.State.Health.Status}} shop-side-1").contains("unhealthy"));
+		sh("shop-db-1", "echo rows >/d/rows");
+		sh("shop-side-1", "echo old >/own/file");
+		String tar = backUp("shop");
+		sh("shop-db-1", "echo damaged >/d/rows");
+		sh("shop-side-1", "echo new >/own/file");
+		assertThat(dockermod(1, "restore", tar, "--replace").err()).contains("is rolled back", "add --skip side")
+			.doesNotContain("is not complete");
+		assertThat(sh("shop-db-1", "cat /d/rows")).isEqualTo("damaged");
+		Dockermod restore = dockermod(0, "restore", tar, "--replace", "--skip", "side");
+		assertThat(restore.out()).contains("The service side is stopped");
+		assertThat(docker("inspect -f {{.State.Status}} shop-side-1 shop-web-1")).containsSubsequence("created",
+				"running");
+		docker("start shop-side-1");
+		assertThat(sh("shop-db-1", "cat /d/rows") + " " + sh("shop-side-1", "cat /own/file")).isEqualTo("rows old");
+		assertThat(sh("shop-side-1", "cat /word")).isEqualTo("hello");
+		dockermod(0, "restore", "--undo", formerOf(restore), "--skip", "side");
+		docker("start shop-side-1");
+		assertThat(sh("shop-db-1", "cat /d/rows") + " " + sh("shop-side-1", "cat /own/file")).isEqualTo("damaged new");
 	}
 
 	private String backUpAndMigrate() throws IOException {

@@ -98,7 +98,7 @@ final class RestoreScene {
 	List<String> restore() {
 		boolean starts = has("--start") || has("--replace") || has("--as=try");
 		RestoreOptions options = new RestoreOptions(has("--folders"), values("--leave="), starts,
-				has("--as=try") ? "try" : null, List.of(), has("--replace"), values("--service="), Map.of(),
+				has("--as=try") ? "try" : null, values("--skip="), has("--replace"), values("--service="), Map.of(),
 				!starts || has("--dry-run"), null);
 		try (MockedStatic<HelperContainer> _ = mockStatic(HelperContainer.class,
 				(call) -> call.getMethod().getName().equals("start") ? mock(HelperContainer.class, this::answerAsHelper)
@@ -118,6 +118,7 @@ final class RestoreScene {
 			this.lines.add("refuses: " + ex.getMessage());
 		}
 		return this.lines.stream()
+			.map((line) -> line.replace('\n', ' '))
 			.map((line) -> line.replaceAll("(\\d)\\1{63}", "#$1").replaceAll("\\p{XDigit}{64}", "#new"))
 			.toList();
 	}
@@ -278,6 +279,11 @@ final class RestoreScene {
 		}
 		DeployData data = call.getArgument(3);
 		data.journal(false).path("parts").forEach((part) -> describe(part.path("node").asString(), part));
+		data.skipped().forEach((service) -> this.lines.add(service + " stays stopped"));
+		if (!values("fails:").isEmpty()) {
+			data.noteFailed(values("fails:"));
+			return new ProjectStarts.Outcome(false, "It has failed.", List.of());
+		}
 		List<ContainerSummary> started = new ArrayList<>();
 		data.anonymousVolumes().forEach((replica, volumes) -> {
 			this.lines.add(replica + " mounts " + volumes);

@@ -64,6 +64,9 @@ final class ShopArchive {
 			}
 			case "unsaved" -> mount("db", "/srv/shop/db/cache", "/cache").remove("copy");
 			case "web-reads-db" -> mount("web", "/srv/shop/db", "/db");
+			case "web-needs-db" ->
+				this.model.withObject("/services/web/depends_on/db").put("condition", "service_healthy");
+			case "web-in-db" -> this.model.withObject("/services/web").put("pid", "service:db");
 			case "unclean" -> this.manifest.withArray("folders").add("/srv/../x");
 			case "secret" -> this.manifest.putArray("secrets").add("KEY");
 			case "user" -> this.manifest.withObjectProperty("project").put("owner", "ann");

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -176,6 +177,10 @@ public final class ShopData {
 	/** One restore, which replaces all data that the hosts have. */
 	public final class Restore implements DeployData {
 
+		public final List<String> skipped = new CopyOnWriteArrayList<>();
+
+		public final List<String> failed = new CopyOnWriteArrayList<>();
+
 		private final HelperContainer unpacked;
 
 		private final DataSwap swap;
@@ -245,6 +250,16 @@ public final class ShopData {
 
 		@Override
 		public void checkHost(String service, NodeName host) {
+		}
+
+		@Override
+		public List<String> skipped() {
+			return this.skipped;
+		}
+
+		@Override
+		public void noteFailed(List<String> services) {
+			this.failed.addAll(services);
 		}
 
 		@Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param leave the paths of the folders and the names of the volumes that it leaves out
  * @param starts whether it starts the compose project, which needs the folders
  * @param copy the name under which it starts the project, or {@code null} for its own
- * @param skipped the services that a copy lacks
+ * @param skipped the services that stay stopped, or that a copy lacks
  * @param replaces whether the project's containers are replaced, and its data is set
  * aside
  * @param services the services whose data is replaced, or none for all
@@ -35,17 +35,19 @@ public record RestoreOptions(boolean folders, List<String> leave, boolean starts
 	public static final String UNPACKED = "unpacked";
 
 	public RestoreOptions {
-		if (copy != null ? !ProjectId.isName(copy) : !skipped.isEmpty()) {
-			throw BadRequests
-				.badRequest((copy == null) ? "Only a copy can lack a service: add --as NAME, or leave out --skip"
-						: "The name of the copy is \"" + BadRequests.shown(copy)
-								+ "\": use lower-case letters, digits, '-' and '_'");
+		if (copy != null && !ProjectId.isName(copy)) {
+			throw BadRequests.badRequest("The name of the copy is \"" + BadRequests.shown(copy)
+					+ "\": use lower-case letters, digits, '-' and '_'");
 		}
 		checkReplacement(replaces, copy, services);
 		starts = starts || replaces || copy != null;
 		if (!starts && !loads.isEmpty()) {
 			throw BadRequests
 				.badRequest("Only a restore that starts the project loads a dump: add --start, or leave out --load");
+		}
+		if (!starts && !skipped.isEmpty()) {
+			throw BadRequests.badRequest(
+					"Only a restore that starts the project can skip a service: add --start, or leave out --skip");
 		}
 		folders = folders || starts;
 		leave = leave.stream().map(UnixPaths::clean).toList();

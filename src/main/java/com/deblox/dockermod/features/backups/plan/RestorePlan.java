@@ -80,6 +80,7 @@ public final class RestorePlan {
 	}
 
 	private void decide() {
+		new SkippedServices(this.request.options().skipped(), this.deploy.model()).check(this.notes);
 		FolderTargets folders = new FolderTargets(this.request, this.facts, this.hosts);
 		folders.databases().forEach(this.facts.hosts()::checkEmpty);
 		List<SavedVolume> volumes = this.request.volumes();
@@ -274,6 +275,7 @@ public final class RestorePlan {
 					+ "set its profile in COMPOSE_PROFILES in .env, or its replicas in the file.");
 		}
 		if (!container.running() && !container.imageId().isEmpty() && starts(container)
+				&& !this.request.options().skipped().contains(container.service())
 				&& !this.deploy.model().isNeeded(container.service(), Dependency.COMPLETED)) {
 			this.notes
 				.warn(container.name() + " did not run at the time of the backup, and the compose files start it.");

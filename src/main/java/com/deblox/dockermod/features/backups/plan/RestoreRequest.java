@@ -127,17 +127,17 @@ public record RestoreRequest(BackupManifest manifest, RestoreOptions options, No
 	}
 
 	private void checkOptions() {
-		checkKnown("--service", this.options.services(), this.containers.stream());
+		checkKnown("--service", this.options.services(), this.containers.stream().map(SavedContainer::service));
 		checkKnown("--load", this.options.loads().keySet(),
-				dumps().stream().flatMap((dump) -> Stream.ofNullable(containerOf(dump))));
+				dumps().stream().flatMap((dump) -> Stream.ofNullable(containerOf(dump))).map(SavedContainer::service));
 		if (this.options.replaces() && !this.manifest.listsMounts()) {
 			throw RestoreRefusals.because(
 					"an older version made this archive, which does not say what the services have mounted: remove the project and its data, and use --start");
 		}
 	}
 
-	private static void checkKnown(String option, Collection<String> named, Stream<SavedContainer> possible) {
-		List<String> services = possible.map(SavedContainer::service).distinct().sorted().toList();
+	static void checkKnown(String option, Collection<String> named, Stream<String> possible) {
+		List<String> services = possible.distinct().sorted().toList();
 		named.stream().filter((name) -> !services.contains(name)).findFirst().ifPresent((name) -> {
 			throw BadRequests.badRequest(option + " " + BadRequests.shown(name) + " matches nothing in the archive: "
 					+ (services.isEmpty() ? "remove it" : "name " + String.join(" or ", services)));

@@ -105,6 +105,7 @@ public record ArchiveTransfer(Cluster cluster, DataHosts hosts, ToolContainers t
 	JsonNode passOn(UnpackedArchive unpacked, NodeName home, RestoreOptions options, Consumer<JsonNode> progress,
 			RequestContext context) {
 		this.cluster.node(home.value()).require(Capability.RESTORE_DEPLOYS, "cannot take over a restore");
+		RestoreForwarder.checkSkips(this.cluster, home, options);
 		return RestoreForwarder.send(this.cluster, home,
 				options.from(unpacked.volume().name()).addTo(RestoreForwarder.PATH), InputStream.nullInputStream(),
 				progress, context);

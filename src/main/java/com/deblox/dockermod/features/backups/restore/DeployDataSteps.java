@@ -54,6 +54,8 @@ final class DeployDataSteps implements DeployData {
 
 	private final List<String> loaded = new CopyOnWriteArrayList<>();
 
+	private final List<String> failed = new CopyOnWriteArrayList<>();
+
 	DeployDataSteps(RestoreRun run, SavedProject project, RestorePlan plan, BackupManifest former, DataHosts hosts,
 			ProjectAdoption projects, DumpLoader dumps) {
 		this.run = run;
@@ -142,6 +144,20 @@ final class DeployDataSteps implements DeployData {
 				.refusal("The service " + service + " would start on " + host + ", and its folders are restored on "
 						+ planned.getFirst() + ": change its affinities, or name another node after the file");
 		}
+	}
+
+	@Override
+	public List<String> skipped() {
+		return this.run.options().skipped();
+	}
+
+	@Override
+	public void noteFailed(List<String> services) {
+		this.failed.addAll(services);
+	}
+
+	List<String> failed() {
+		return this.failed;
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Carries out a {@link RestorePlan} as a deploy, and reports how that has ended. */
@@ -25,9 +26,10 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 
 	/**
 	 * Deploys the project with its data.
-	 * @param isTry whether a nightly job removes the project afterwards
+	 * @param copy the copy that the project is, or {@code null}
 	 */
-	void deploy(RestoreRun run, SavedProject project, ProjectStarts.Preview deploy, RestorePlan plan, boolean isTry) {
+	void deploy(RestoreRun run, SavedProject project, ProjectStarts.Preview deploy, RestorePlan plan,
+			@Nullable ProjectCopy copy) {
 		RestoreReport report = run.report();
 		run.progress()
 			.accept(JsonNodeFactory.instance.objectNode()
@@ -40,6 +42,8 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 		DeployDataSteps data = new DeployDataSteps(run, project, plan, formerData, this.hosts, this.projects,
 				this.dumps);
 		ProjectStarts.Outcome outcome = this.projects.restore(project, images, data, run.progress(), run.context());
+		// a copy would lack the data of a skipped service
+		String advice = (copy != null) ? "" : adviseSkip(data);
 		if (!outcome.hasData()) {
 			// not each client follows the output, which names the volumes that stay
 			throw DataHost.refusal("The project " + project.name() + " is not restored. " + outcome.error()
@@ -47,12 +51,13 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 						.stream()
 						.filter((line) -> line.contains(data.work()))
 						.map("\n"::concat)
-						.collect(Collectors.joining()));
+						.collect(Collectors.joining())
+					+ advice);
 		}
 		report.put("loaded", data.loaded());
 		report.put("started", outcome.error() == null);
 		data.formerVolume().ifPresent((volume) -> report.put("former", volume));
-		if (outcome.error() != null && isTry) {
+		if (outcome.error() != null && copy != null && copy.isNightly()) {
 			// the job removes the copy at once, so no advice about it would help
 			report.fail(outcome.error());
 			return;
@@ -62,7 +67,7 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 					+ data.unloaded().stream().map(SavedDump::container).collect(Collectors.joining(", "))
 					+ " is not restored, and its storage can have a part of its dump, so do not deploy "
 					+ project.name() + ". The other data is restored. Fix this, and repeat the restore with --replace: "
-					+ outcome.error());
+					+ outcome.error() + advice);
 			return;
 		}
 		data.unloaded()
@@ -81,6 +86,13 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 									: "run 'dockermod projects apply " + project.name() + "'")
 					+ ": " + outcome.error());
 		}
+	}
+
+	/** Names the command, because the --skip of 'cluster restore' takes projects. */
+	private static String adviseSkip(DeployDataSteps data) {
+		List<String> failed = data.failed().stream().filter((service) -> !data.skipped().contains(service)).toList();
+		return failed.isEmpty() ? "" : "\nTo restore the data and leave " + String.join(", ", failed)
+				+ " stopped, add --skip " + String.join(" --skip ", failed) + " to 'dockermod restore'.";
 	}
 
 	/** No later deploy finds an anonymous volume that no container mounts. */

@@ -49,6 +49,7 @@ public record RestoreForwarder(Cluster cluster, RoleRights rights) {
 		if (!options.loads().isEmpty()) {
 			this.cluster.node(target.value()).require(Capability.RESTORE_DEPLOYS, "would ignore --load");
 		}
+		checkSkips(this.cluster, target, options);
 		if (options.replaces()) {
 			// any node can have to roll it back
 			this.cluster.nodes()
@@ -79,6 +80,12 @@ public record RestoreForwarder(Cluster cluster, RoleRights rights) {
 		report.fail(target + " has an older version of DockerMod, which cannot check a restore: upgrade it first.");
 		report.put("checked", false);
 		return report.toJson();
+	}
+
+	static void checkSkips(Cluster cluster, NodeName target, RestoreOptions options) {
+		if (options.copy() == null && !options.skipped().isEmpty()) {
+			cluster.node(target.value()).require(Capability.RESTORE_SKIPS, "takes --skip only with --as");
+		}
 	}
 
 	static JsonNode send(Cluster cluster, NodeName target, DockerPath path, InputStream tar,

@@ -53,9 +53,8 @@ public record StartingRestore(ProjectAdoption projects, RestoreSecrets secrets, 
 			this.copies.prepare(copy, run);
 		}
 		reportPlan(run, plan, facts.deploy());
-		boolean isTry = copy != null && copy.isNightly();
-		this.deployer.deploy(run, facts.project(), facts.deploy(), plan, isTry);
-		if (isTry) {
+		this.deployer.deploy(run, facts.project(), facts.deploy(), plan, copy);
+		if (copy != null && copy.isNightly()) {
 			reportUnchecked(this.projects.containersOf(facts.project()), run.report());
 		}
 	}
@@ -80,6 +79,7 @@ public record StartingRestore(ProjectAdoption projects, RestoreSecrets secrets, 
 			.forEach((part) -> report.add(part.node(), part.volumes().keySet(), part.folders().keySet(),
 					part.replaced()));
 		report.put("services", deploy.actions());
+		report.put("skipped", run.options().skipped());
 	}
 
 	/** Without a health check, a service can fail on its data after the try has ended. */

@@ -174,7 +174,7 @@ public final class ServiceHealth {
 		}
 		if (failure != null && !hasCompleted(failure.container())) {
 			progress.print(row.name(), "Failed");
-			throw new DeployFailure(describe(failure));
+			throw DeployFailure.ofServices(List.of(row.label(Labels.SERVICE)), describe(failure));
 		}
 		progress.print(row.name(), (failure != null) ? "Exited with code 0" : stateOf(container));
 

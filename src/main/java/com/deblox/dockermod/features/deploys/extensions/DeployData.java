@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys.extensions;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -31,6 +32,12 @@ public interface DeployData {
 
 	/** Refuses the start of a new container on a host that lacks its data. */
 	void checkHost(String service, NodeName host);
+
+	/** Returns the services that get their containers and data, and stay stopped. */
+	List<String> skipped();
+
+	/** Notes the services that have failed the restore, because they do not run well. */
+	void noteFailed(List<String> services);
 
 	/** Returns the services that load a dump. */
 	Set<String> loaders();

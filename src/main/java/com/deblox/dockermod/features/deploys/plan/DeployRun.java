@@ -52,6 +52,18 @@ public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progr
 		return request().extras().skipped().contains(job);
 	}
 
+	/** Whether a restore gives a service new containers, which do not run at its end. */
+	public boolean leavesStopped(String service) {
+		return this.data != null && this.data.skipped().contains(service);
+	}
+
+	/**
+	 * A service that a restore leaves stopped must still run for the load of its dump.
+	 */
+	public boolean starts(String service) {
+		return this.data == null || !leavesStopped(service) || this.data.loaders().contains(service);
+	}
+
 	public boolean isJob(String service) {
 		return this.plan.isJob(service);
 	}

@@ -21,7 +21,7 @@ public final class FailedServices {
 
 	private final boolean othersGoOn;
 
-	private final Map<String, String> errors = new ConcurrentSkipListMap<>();
+	private final Map<String, RuntimeException> errors = new ConcurrentSkipListMap<>();
 
 	/** Unless the others go on, the first failure is thrown at once. */
 	public FailedServices(ComposeModel model, boolean othersGoOn) {
@@ -47,7 +47,7 @@ public final class FailedServices {
 			if (!this.othersGoOn) {
 				throw ex;
 			}
-			this.errors.putIfAbsent(service, String.valueOf(ex.getMessage()));
+			this.errors.putIfAbsent(service, ex);
 		}
 	}
 
@@ -58,7 +58,13 @@ public final class FailedServices {
 	/** Throws the errors of all services as one. */
 	void checkNone() {
 		if (!this.errors.isEmpty()) {
-			throw new DeployFailure(this.errors.values().stream().distinct().collect(Collectors.joining("\n")));
+			throw DeployFailure.ofServices(
+					this.errors.values().stream().flatMap((ex) -> DeployFailure.servicesOf(ex).stream()).toList(),
+					this.errors.values()
+						.stream()
+						.map((ex) -> String.valueOf(ex.getMessage()))
+						.distinct()
+						.collect(Collectors.joining("\n")));
 		}
 	}
 

@@ -23,7 +23,6 @@ import com.deblox.dockermod.features.deploys.plan.ComposePlan;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lets compose create and start the replicas of a rollout. Thread-safe. */
@@ -77,9 +76,10 @@ final class NewReplicas {
 				() -> !image.isMissing() && !this.images.find(this.run.model().imageOf(service), this.run.context())
 					.id()
 					.equals(image.id()),
-				(this.run.model().dependencies(service).isEmpty()
+				(this.run.model().dependencies(service).isEmpty() && this.run.starts(service)
 						&& !this.run.model().service(service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
-				this.run.model().service(service).has("container_name"), this.run.formerVolumes());
+				this.run.model().service(service).has("container_name"), this.run.formerVolumes(),
+				this.run.starts(service));
 	}
 
 	/**
@@ -111,12 +111,10 @@ final class NewReplicas {
 	 */
 	void up(String service, int scale, ReplicaGate gate, boolean isFirstStart) {
 		ObjectNode settings = this.run.model().entry("services", service).asObject();
-		JsonNode skipped = isFirstStart ? null : settings.get(ProjectHooks.PRE_START);
+		ObjectNode skipped = settings.deepCopy().retain(skippedHooks(service, isFirstStart));
 		this.lock.lock();
 		try {
-			if (skipped != null) {
-				settings.putArray(ProjectHooks.PRE_START);
-			}
+			skipped.propertyNames().forEach(settings::putArray);
 			this.state.checkWanted();
 			this.compose.call(
 					this.run.model()
@@ -129,14 +127,20 @@ final class NewReplicas {
 					});
 		}
 		catch (ComposeFailure ex) {
-			throw new DeployFailure("The service " + service + " does not start: " + ex.getMessage());
+			throw DeployFailure.ofServices(gate.isPrepared() ? List.of(service) : List.of(),
+					"The service " + service + " does not start: " + ex.getMessage());
 		}
 		finally {
-			if (skipped != null) {
-				settings.set(ProjectHooks.PRE_START, skipped);
-			}
+			settings.setAll(skipped);
 			this.lock.unlock();
 		}
+	}
+
+	private List<String> skippedHooks(String service, boolean isFirstStart) {
+		if (!this.run.starts(service)) {
+			return List.of(ProjectHooks.PRE_START, "post_start");
+		}
+		return isFirstStart ? List.of() : List.of(ProjectHooks.PRE_START);
 	}
 
 }

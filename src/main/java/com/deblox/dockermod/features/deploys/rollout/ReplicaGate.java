@@ -45,6 +45,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class ReplicaGate implements UnaryOperator<Engine> {
 
+	private static final int NO_CONTENT = 204;
+
 	private final Template template;
 
 	private final Set<String> hidden;
@@ -55,6 +57,8 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 	/** Runs before the first start. A later start repeats it only if it has failed. */
 	private final SingletonSupplier<Boolean> preparation;
+
+	private volatile boolean isPrepared;
 
 	/**
 	 * Creates the gate for one call of compose.
@@ -74,6 +78,11 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 	List<Created> created() {
 		return List.copyOf(this.created);
+	}
+
+	/** Whether only the start of the replicas was left. */
+	boolean isPrepared() {
+		return this.isPrepared;
 	}
 
 	@Override
@@ -148,10 +157,14 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 	private EngineResponse start(EngineRequest request, Engine next) {
 		try {
-			this.preparation.obtain();
+			this.isPrepared = this.preparation.obtain();
 		}
 		catch (DaemonError ex) {
 			throw new EngineException(ErrorCode.CONFLICT, null, ex.getMessage(), ex);
+		}
+		// with --no-start, compose would not copy the configs and secrets into them
+		if (!this.template.starts() && !this.created.isEmpty()) {
+			return EngineResponse.of(this.created.getFirst().host(), NO_CONTENT, Map.of(), new byte[0]);
 		}
 		return next.execute(request);
 	}
@@ -166,9 +179,11 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 * @param hash what a whole {@code compose up} expects, if that can differ: before
 	 * 2.29.3, the hash covers the dependencies, which compose drops for a single service
 	 * @param hasFixedName whether the service has {@code container_name}
+	 * @param starts whether the daemon gets their starts
 	 */
 	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, BooleanSupplier hasTagMoved,
-			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes) {
+			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes,
+			boolean starts) {
 
 	}
 

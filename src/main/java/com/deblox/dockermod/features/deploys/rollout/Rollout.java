@@ -124,11 +124,32 @@ public final class Rollout {
 	}
 
 	private void load(DeployData data, ContainerSummary row) {
+		if (this.run.leavesStopped(row.label(Labels.SERVICE))) {
+			loadAndStop(data, row);
+			return;
+		}
 		this.state.await(List.of(row.id()));
 		if (data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print)) {
 			this.clients.restart(this.state.client().inspect(row.id()));
 			this.state.health(List.of()).await(List.of(row), this.run.progress());
 		}
+	}
+
+	/**
+	 * The health check gets all of its time, but the load decides whether the database
+	 * works.
+	 */
+	private void loadAndStop(DeployData data, ContainerSummary row) {
+		try {
+			this.state.health(List.of()).await(List.of(row), this.run.progress());
+		}
+		catch (DeployFailure ex) {
+			if (DeployFailure.servicesOf(ex).isEmpty() || !this.state.client().inspect(row.id()).hasProcess()) {
+				throw ex;
+			}
+		}
+		data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print);
+		this.clients.stop(this.state.client().inspect(row.id()));
 	}
 
 	private void finish(List<DeployStep> plan) {

@@ -77,7 +77,7 @@ final class RolloutClients {
 		}), fresh(Predicate.not(service::equals)).filter((one) -> ofFresh.kindOf(one) == StaticProxies.Kind.STATIC))
 			.map(DockerObject::id)
 			.toList();
-		if (!clients.isEmpty()
+		if (!clients.isEmpty() && !this.run.leavesStopped(service)
 				&& !addresses(fresh(service::equals)).containsAll(addresses(this.state.replicas(service).stream()))) {
 			this.stale.addAll(clients);
 		}
@@ -91,8 +91,16 @@ final class RolloutClients {
 			this.lifecycle.restart(replica, hooks, this.state.client());
 		}
 		catch (DaemonError ex) {
-			throw new DeployFailure(replica.name() + " does not run after its restart: " + ex.getMessage());
+			throw DeployFailure.ofServices(List.of(replica.label(Labels.SERVICE)),
+					replica.name() + " does not run after its restart: " + ex.getMessage());
 		}
+	}
+
+	void stop(ContainerDetails replica) {
+		Hooks hooks = ProjectHooks.of(this.run.model().entry("services", replica.label(Labels.SERVICE)));
+		Lifecycle.run(hooks.preStop(), replica.id(), this.state.client());
+		this.state.client().stop(replica);
+		this.run.progress().print(replica.name(), "Stopped");
 	}
 
 	void restartStale() {

@@ -52,7 +52,7 @@ final class RolloutSites {
 			arrival.await(ids, this.state.client());
 		}
 		catch (DaemonError ex) {
-			throw new DeployFailure(
+			throw DeployFailure.ofServices(List.of(service),
 					"The new version of " + service + " gets no requests, because " + ex.getMessage() + ".");
 		}
 	}

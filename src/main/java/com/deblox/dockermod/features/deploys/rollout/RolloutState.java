@@ -139,7 +139,8 @@ final class RolloutState {
 			this.started.add(id);
 			this.hosts.add(host);
 		}
-		this.run.progress().print(name, (host != null) ? "Started on " + host : "Started");
+		String done = this.run.starts(service) ? "Started" : "Created";
+		this.run.progress().print(name, (host != null) ? done + " on " + host : done);
 	}
 
 	/**
@@ -173,6 +174,7 @@ final class RolloutState {
 
 		List<ContainerSummary> rows = list(ids);
 		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(rows.stream()
+			.filter((row) -> !this.run.leavesStopped(row.label(Labels.SERVICE)))
 			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)))
 			.filter((row) -> !this.proved.contains(row.id()) || !isWell(row))
 			.toList(), this.probations, endsWhenHealthy, this.run.progress());

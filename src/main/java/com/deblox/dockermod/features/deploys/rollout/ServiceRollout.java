@@ -149,6 +149,9 @@ final class ServiceRollout {
 						this.old.retire(group, successors);
 					}
 				});
+			if (this.run.leavesStopped(this.name)) {
+				continue;
+			}
 			List<String> ids = created.stream().map(ReplicaGate.Created::id).toList();
 			await(ids);
 			if (lendsNetwork()) {
@@ -238,7 +241,7 @@ final class ServiceRollout {
 			for (ContainerDetails first : watched) {
 				ContainerDetails now = this.client.inspect(first.id());
 				if (!now.isWell() || now.restartCount() > first.restartCount()) {
-					throw new DeployFailure(this.state.health(List.of()).describe(now.id()));
+					throw DeployFailure.ofServices(List.of(this.name), this.state.health(List.of()).describe(now.id()));
 				}
 			}
 		}
@@ -313,7 +316,7 @@ final class ServiceRollout {
 	 * the rest at its end, because they may need a service that starts later.
 	 */
 	private void awaitIfNeeded(List<String> ids) {
-		if (this.isJob || this.model.isNeeded(this.name, Dependency.HEALTHY)) {
+		if (!this.run.leavesStopped(this.name) && (this.isJob || this.model.isNeeded(this.name, Dependency.HEALTHY))) {
 			await(ids);
 		}
 	}

@@ -16,15 +16,28 @@ public final class DeployFailure extends EngineException {
 
 	private final boolean isPartial;
 
+	private final transient List<String> services;
+
 	/** Describes a failure before any container has changed, or after all are back. */
 	public DeployFailure(String message) {
-		this(message, false, List.of());
+		this(message, false, List.of(), List.of());
 	}
 
-	private DeployFailure(String message, boolean isPartial, List<String> waiting) {
+	private DeployFailure(String message, boolean isPartial, List<String> waiting, List<String> services) {
 		super(ErrorCode.CONFLICT, null, message);
 		this.isPartial = isPartial;
 		this.waiting = waiting;
+		this.services = services;
+	}
+
+	/** Describes services whose containers exist, and do not start or get well. */
+	public static DeployFailure ofServices(List<String> services, String message) {
+		return new DeployFailure(message, false, List.of(), services);
+	}
+
+	/** Returns the services of {@link #ofServices}, or none for any other failure. */
+	public static List<String> servicesOf(RuntimeException cause) {
+		return (cause instanceof DeployFailure failure) ? failure.services : List.of();
 	}
 
 	/**
@@ -33,7 +46,7 @@ public final class DeployFailure extends EngineException {
 	 * @param waiting the services that need an unavailable host
 	 */
 	public static DeployFailure partial(String message, List<String> waiting) {
-		return new DeployFailure(message, true, waiting);
+		return new DeployFailure(message, true, waiting, List.of());
 	}
 
 	/** Describes a failure that leaves the new version running. */
@@ -43,8 +56,8 @@ public final class DeployFailure extends EngineException {
 
 	/** Adds lines to the end of the message. */
 	public DeployFailure followedBy(List<String> lines) {
-		return lines.isEmpty() ? this
-				: new DeployFailure(getMessage() + "\n" + String.join("\n", lines), this.isPartial, this.waiting);
+		return lines.isEmpty() ? this : new DeployFailure(getMessage() + "\n" + String.join("\n", lines),
+				this.isPartial, this.waiting, this.services);
 	}
 
 	public boolean isPartial() {

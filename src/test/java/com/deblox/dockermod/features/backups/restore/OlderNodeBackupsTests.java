@@ -14,12 +14,24 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.mockito.Mockito.mock;
 
 /**
  * Backups and restores send nothing to a node that would misread it.
  */
 class OlderNodeBackupsTests {
+
+	@Test
+	void skipWhenTargetIsOlderIsRefusedWithItsName() {
+		FakeCluster cluster = new FakeCluster(NodeFixtures.lacking("old", Capability.RESTORE_SKIPS));
+		RestoreOptions options = new RestoreOptions(true, List.of(), true, null, List.of("web"));
+		assertThatRuntimeException().isThrownBy(() -> new RestoreForwarder(cluster, mock()).restore("old",
+				InputStream.nullInputStream(), options, (line) -> {
+				}, Requests.ORIGIN))
+			.withMessageContaining("takes --skip only with --as: upgrade old first");
+		assertThat(cluster.engine("old").asked).isEmpty();
+	}
 
 	@Test
 	void dryRunWhenTargetIsOlderReadsTheArchiveAndPromisesNothing() {
