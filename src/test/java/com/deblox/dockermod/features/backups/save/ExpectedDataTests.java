@@ -150,8 +150,10 @@ class ExpectedDataTests {
 						{'Id': 'db', 'Name': '/db', 'State': {'Running': true, 'Status': 'running'}, 'Config': {'Env': ['PGDATA=/d/18']},
 						 'Mounts': [{'Type': 'volume', 'Name': 'data', 'Destination': '/d', 'RW': true}]}""");
 		when(this.host.listContainers()).thenReturn(List.of(new ContainerSummary(db)));
-		when(this.host.client().find("db")).thenReturn(new ContainerDetails(db));
-		when(this.host.client().findImageOf(any())).thenReturn(new ImageDetails(db));
+		EngineClient client = mock();
+		when(this.host.client()).thenReturn(client);
+		when(client.find("db")).thenReturn(new ContainerDetails(db));
+		when(client.findImageOf(any())).thenReturn(new ImageDetails(db));
 		DataWriters writers = new DataWriters(this.host, List.of("data"), List.of(), List.of(), List.of());
 		hostHas("data", "d");
 		assertThat(writers.findOpenDatabases(List.of())).singleElement().asString().contains("database of db");
