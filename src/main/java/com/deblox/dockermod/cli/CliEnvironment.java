@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.util.Map;
 
 import com.deblox.dockermod.base.docker.FileIdentity;
-import com.deblox.dockermod.cli.connection.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +30,12 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 
 	public static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-	private static final Path SOCKET = Path.of(NodeAddress.SOCKET);
+	/** The default path of a node's unix socket. */
+	public static final String SOCKET = "/run/dockermod/docker.sock";
 
 	public static CliEnvironment ofProcess() {
 		return new CliEnvironment(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out),
-				new FileOutputStream(FileDescriptor.err), isTerminal(), SOCKET, Clock.systemUTC());
+				new FileOutputStream(FileDescriptor.err), isTerminal(), Path.of(SOCKET), Clock.systemUTC());
 	}
 
 	/** On Java 25, {@code System.console()} is {@code null} if there is no console. */

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.cli;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -10,19 +9,15 @@ import java.util.List;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.settings.ProgramVersion;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
-import com.deblox.dockermod.cli.connection.NodeAddress;
-import com.deblox.dockermod.cli.connection.NodeClient;
-import com.deblox.dockermod.cli.connection.NodeOptions;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.help.ManualPage;
 import com.deblox.dockermod.cli.help.WrongUsage;
 import com.deblox.dockermod.cli.output.LinePrinter;
-import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -39,30 +34,15 @@ import picocli.CommandLine.Parameters;
 		addMethodSubcommands = false,
 		description = "Shows and manages a cluster of Docker hosts through any of its nodes. Only 'java -jar dockermod.jar' "
 				+ "without a command starts a node.")
-public final class DockerModCommand implements Runnable {
+public final class DockerModCommand extends Invocation implements Runnable {
 
 	private static final List<String> FLAGS = List.of("--help", "-h", "--version", "-V");
 
 	private static final List<String> VALUE_OPTIONS = List.of("--node", "--context", "--token-file", "--cacert");
 
-	private final CliEnvironment environment;
-
-	private final LinePrinter out;
-
-	private final LinePrinter err;
-
-	@Mixin
-	public NodeOptions options = new NodeOptions();
-
-	private @Nullable NodeClient client;
-
-	/** Whether the command changes a cluster that it has not named yet. */
-	private boolean owesNotice;
-
 	public DockerModCommand(CliEnvironment environment) {
-		this.environment = environment;
-		this.out = new LinePrinter(environment.out());
-		this.err = new LinePrinter(environment.err());
+		super(environment);
+
 	}
 
 	/**
@@ -99,8 +79,8 @@ public final class DockerModCommand implements Runnable {
 		line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
 		line.getHelpSectionMap()
 			.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, (help) -> help.description() + Subcommands.overview());
-		line.setOut(new PrintWriter(this.environment.out(), true, StandardCharsets.UTF_8));
-		line.setErr(new PrintWriter(this.environment.err(), true, StandardCharsets.UTF_8));
+		line.setOut(new PrintWriter(environment().out(), true, StandardCharsets.UTF_8));
+		line.setErr(new PrintWriter(environment().err(), true, StandardCharsets.UTF_8));
 		line.setExecutionExceptionHandler((ex, command, result) -> reportFailure(ex));
 		line.setParameterExceptionHandler((ex, all) -> reportWrongUsage(ex));
 		line.setExecutionStrategy((parsed) -> {
@@ -108,10 +88,12 @@ public final class DockerModCommand implements Runnable {
 				return reportFailure(new CommandException(ExitStatus.USAGE,
 						"This command works on the host on which it runs: run it on a host of that cluster, without --context"));
 			}
-			this.owesNotice = ClusterNotice.isChange(parsed);
+			if (ClusterNotice.isChange(parsed)) {
+				announceChange();
+			}
 			return new CommandLine.RunLast().execute(parsed);
 		});
-		line.registerConverter(Path.class, this.environment::path);
+		line.registerConverter(Path.class, environment()::path);
 		line.setCaseInsensitiveEnumValuesAllowed(true);
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
@@ -138,9 +120,7 @@ public final class DockerModCommand implements Runnable {
 			return commandLine(args).execute(args);
 		}
 		finally {
-			if (this.client != null) {
-				this.client.close();
-			}
+			disconnect();
 		}
 	}
 
@@ -149,16 +129,16 @@ public final class DockerModCommand implements Runnable {
 			return ExitStatus.CLOSED_PIPE;
 		}
 		try {
-			this.out.flush();
+			out().flush();
 			if (ex instanceof CommandException failure) {
-				this.err.printNow(failure.getMessage());
+				err().printNow(failure.getMessage());
 				return failure.status();
 			}
 			if (ex instanceof EngineException refused) {
-				this.err.printNow(refused.getMessage());
+				err().printNow(refused.getMessage());
 				return ExitStatus.USAGE;
 			}
-			this.err.printNow("This is a bug of the command: " + ex);
+			err().printNow("This is a bug of the command: " + ex);
 			return ExitStatus.FAILED;
 		}
 		catch (LinePrinter.ClosedPipe closed) {
@@ -167,7 +147,7 @@ public final class DockerModCommand implements Runnable {
 	}
 
 	private int reportWrongUsage(ParameterException ex) {
-		this.err.printNow(WrongUsage.explain(ex));
+		err().printNow(WrongUsage.explain(ex));
 		return ExitStatus.USAGE;
 	}
 
@@ -189,12 +169,12 @@ public final class DockerModCommand implements Runnable {
 			throw new CommandException(ExitStatus.USAGE,
 					"There is no completion for '" + shell + "': the script is for bash and zsh");
 		}
-		this.out.printNow(CompletionScript.of(commandLine().getCommandSpec()));
+		out().printNow(CompletionScript.of(commandLine().getCommandSpec()));
 	}
 
 	@Command(description = "Prints the manual page: 'dockermod manual | man -l -'")
 	void manual() {
-		this.out.printNow(ManualPage.of(commandLine().getCommandSpec()));
+		out().printNow(ManualPage.of(commandLine().getCommandSpec()));
 	}
 
 	@Command(description = "Describes a command, as --help does.")
@@ -213,51 +193,7 @@ public final class DockerModCommand implements Runnable {
 
 	@Command(description = "Prints the version, as --version does.")
 	void version() {
-		this.out.printNow(new Version().getVersion()[0]);
-	}
-
-	public CliEnvironment environment() {
-		return this.environment;
-	}
-
-	public LinePrinter out() {
-		return this.out;
-	}
-
-	/** Writes bytes to standard output as they are, and returns the exit status. */
-	public int printValue(byte[] value) {
-		try {
-			this.environment.out().write(value);
-			return ExitStatus.SUCCESS;
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The value cannot be written (" + TextFormat.reason(ex) + "): choose another output", ex);
-		}
-	}
-
-	public LinePrinter err() {
-		return this.err;
-	}
-
-	/**
-	 * The client of the chosen node. It is closed when the command ends. In a command
-	 * that changes the cluster, the first call names that cluster.
-	 */
-	public NodeClient node() {
-		NodeClient client = this.client;
-		if (client == null) {
-			NodeAddress address = this.options.address(this.environment);
-			String token = this.options.token(this.environment);
-			client = new NodeClient(address, this.options.dialer(this.environment, token), token,
-					this.options.closedSocket(this.environment));
-			this.client = client;
-		}
-		if (this.owesNotice) {
-			new ClusterNotice(this).print(client);
-			this.owesNotice = false;
-		}
-		return client;
+		out().printNow(new Version().getVersion()[0]);
 	}
 
 	/** Provides the output of {@code --version}. */

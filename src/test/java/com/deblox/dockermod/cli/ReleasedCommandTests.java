@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
 
 import com.deblox.dockermod.base.archive.BackupTrailer;
-import com.deblox.dockermod.cli.access.Login;
-import com.deblox.dockermod.cli.access.LoginFile;
+import com.deblox.dockermod.cli.connection.Login;
+import com.deblox.dockermod.cli.connection.LoginFile;
 import com.deblox.dockermod.cli.nodes.ClusterSettings;
 import com.deblox.dockermod.cli.nodes.Invitation;
 import com.deblox.dockermod.released.Inventory;

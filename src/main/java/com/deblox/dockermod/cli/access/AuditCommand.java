@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.ListOptions;
@@ -43,7 +43,7 @@ public final class AuditCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = "--who", paramLabel = "USER", description = "Only the requests of this user")
 	private @Nullable String who;
@@ -84,7 +84,7 @@ public final class AuditCommand implements Callable<Integer> {
 					.with("since", (this.since != null) ? TextFormat.epochSeconds("--since", this.since, clock) : null),
 				(this.until != null) ? TextFormat.epochSeconds("--until", this.until, clock) : null);
 		if (this.json) {
-			CliJson.pretty(answer).lines().map(AuditTable::escaped).forEach(this.parent.out()::print);
+			CliJson.pretty(answer).lines().map(TextFormat::escaped).forEach(this.parent.out()::print);
 			this.parent.out().flush();
 		}
 		else {
@@ -132,14 +132,14 @@ public final class AuditCommand implements Callable<Integer> {
 		LinePrinter err = this.parent.err();
 		if (answer.has("nextUntil")) {
 			err.printNow("Older records match, too: use a higher --limit, or --until "
-					+ AuditTable.escaped(answer.path("nextUntil").asString("")));
+					+ TextFormat.escaped(answer.path("nextUntil").asString("")));
 		}
 		for (JsonNode node : answer.path("nodes")) {
-			node.path("warnings").forEach((warning) -> err.printNow(AuditTable.escaped(warning.asString(""))));
+			node.path("warnings").forEach((warning) -> err.printNow(TextFormat.escaped(warning.asString(""))));
 		}
 		for (JsonNode node : answer.path("nodes")) {
 			if (node.has("error")) {
-				err.printNow(AuditTable.escaped("Records of " + node.path("name").asString("") + " are missing: "
+				err.printNow(TextFormat.escaped("Records of " + node.path("name").asString("") + " are missing: "
 						+ node.path("error").asString("")));
 			}
 		}

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.output.LinePrinter;
@@ -22,13 +21,10 @@ import tools.jackson.databind.JsonNode;
  * no cell can hold a line break, a terminal escape sequence, or the gap between two
  * columns.
  */
-public final class AuditTable {
+final class AuditTable {
 
 	static final List<String> FIELDS = List.of("Time", "Who", "Action", "Result", "Name", "ID", "Project", "Owner",
 			"Node");
-
-	/** Control characters, invisible ones, and all spaces but the ordinary one. */
-	private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}&&[^ ]]");
 
 	/** A longer cell could wrap, and look like another row. */
 	private static final int LONGEST_CELL = 64;
@@ -128,20 +124,11 @@ public final class AuditTable {
 	}
 
 	private static String cell(String text) {
-		String safe = escaped(text.replace("\\", "\\\\")).replaceAll("^ | $|(?<= ) ", "\\\\u0020");
+		String safe = TextFormat.escaped(text.replace("\\", "\\\\")).replaceAll("^ | $|(?<= ) ", "\\\\u0020");
 		if (safe.codePointCount(0, safe.length()) > LONGEST_CELL) {
 			return safe.substring(0, safe.offsetByCodePoints(0, LONGEST_CELL - 1)) + "…";
 		}
 		return safe.isEmpty() ? "-" : safe;
-	}
-
-	/** Escapes the characters that are unsafe for a terminal, as JSON does. */
-	public static String escaped(String text) {
-		return UNSAFE.matcher(text)
-			.replaceAll((unsafe) -> unsafe.group()
-				.chars()
-				.mapToObj((c) -> String.format(Locale.ROOT, "\\\\u%04x", c))
-				.collect(Collectors.joining()));
 	}
 
 }

@@ -11,12 +11,16 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DockerContext;
+import com.deblox.dockermod.cli.connection.DockerFolder;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.connection.NodeOptions;
+import com.deblox.dockermod.cli.connection.TlsEndpoint;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.server.security.SignedTokens;
@@ -52,7 +56,7 @@ public final class ContextCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Parameters(arity = "0..1", paramLabel = "NAME", defaultValue = "dockermod",
 			description = "The name of the context (default: dockermod)")
@@ -73,7 +77,7 @@ public final class ContextCommand implements Callable<Integer> {
 	}
 
 	/** For {@code token renew}, which updates a context with the new token. */
-	ContextCommand(DockerModCommand parent, String name, @Nullable Path folder, boolean dryRun) {
+	ContextCommand(Invocation parent, String name, @Nullable Path folder, boolean dryRun) {
 		this.parent = parent;
 		this.name = name;
 		this.folder = folder;
@@ -176,11 +180,8 @@ public final class ContextCommand implements Callable<Integer> {
 
 	/** Fails if docker could not reach the node through the context. */
 	private void requireUsable(NodeAddress address, @Nullable String token) {
-		if (address.isTls() && this.parent.options.cacert(this.parent.environment()) == null) {
-			throw new CommandException(ExitStatus.USAGE,
-					"With TLS, a docker context needs the certificates that it trusts: name them with --cacert (Debian "
-							+ "has those of public certificate authorities in /etc/ssl/certs/ca-certificates.crt)");
-		}
+
+		DockerContext.checkTrust(address, this.parent.options.cacert(this.parent.environment()));
 		Path closed = this.parent.options.closedSocket(this.parent.environment());
 		if (closed != null && token == null) {
 			throw NodeClient.closed(closed, null);

@@ -12,6 +12,8 @@ import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.connection.DockerFolder;
+import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -11,11 +11,16 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DockerFolder;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.Login;
+import com.deblox.dockermod.cli.connection.LoginContext;
+import com.deblox.dockermod.cli.connection.LoginFile;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.connection.TlsEndpoint;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +51,7 @@ public final class LoginCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = "--browser",
 			description = "Use a browser on this machine, also if the provider offers a code for " + "any device")

@@ -3,9 +3,13 @@ package com.deblox.dockermod.cli.access;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DockerFolder;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.Login;
+import com.deblox.dockermod.cli.connection.LoginContext;
+import com.deblox.dockermod.cli.connection.LoginFile;
 import com.deblox.dockermod.cli.connection.NodeOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +25,7 @@ public final class LogoutCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;

@@ -14,9 +14,9 @@ import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MovePreview;
 import com.deblox.dockermod.cli.containers.MoveSubject;
 import com.deblox.dockermod.cli.containers.ProjectNames;
@@ -50,7 +50,7 @@ public final class BackupCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Parameters(paramLabel = "NAME", arity = "0..1", completionCandidates = MoveSubject.Names.class,
 			description = "A compose project or a container")

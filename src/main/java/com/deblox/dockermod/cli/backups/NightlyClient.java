@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package com.deblox.dockermod.cli.backups;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param copy the name of the copy, or {@code null}
  */
-record RestoreOutput(DockerModCommand command, JsonNode result, boolean dryRun, @Nullable String copy) {
+record RestoreOutput(Invocation command, JsonNode result, boolean dryRun, @Nullable String copy) {
 
 	void print(boolean starts) {
 		CliJson.texts(this.result, "warnings").forEach((warning) -> this.command.err().printNow("Warning: " + warning));

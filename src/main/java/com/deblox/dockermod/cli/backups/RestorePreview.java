@@ -8,9 +8,9 @@ import com.deblox.dockermod.base.archive.SavedVolume;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The dry run of a restore for an older node, which cannot make one itself. It compares
  * only the manifest with the cluster's volumes.
  */
-record RestorePreview(DockerModCommand command, boolean withFolders, boolean starts, @Nullable String copy,
+record RestorePreview(Invocation command, boolean withFolders, boolean starts, @Nullable String copy,
 		List<String> leave) {
 
 	/**

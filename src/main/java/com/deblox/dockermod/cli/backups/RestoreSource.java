@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,7 +23,7 @@ final class RestoreSource {
 
 	private @Nullable StoredBackup chosen;
 
-	<T> T read(Path file, DockerModCommand command, BackupInput.Reader<T> reader) {
+	<T> T read(Path file, Invocation command, BackupInput.Reader<T> reader) {
 		String at = this.at;
 		CliEnvironment environment = command.environment();
 		if (at == null) {
@@ -74,7 +74,7 @@ final class RestoreSource {
 	}
 
 	/** Tells the cluster that a whole project runs from a nightly backup. */
-	void worked(DockerModCommand command) {
+	void worked(Invocation command) {
 		try {
 			if (this.chosen != null) {
 				new NightlyClient(command::node).reportRestore(this.chosen.subject(), true, "", "");

@@ -7,7 +7,6 @@ import java.util.Set;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParseResult;
@@ -16,7 +15,7 @@ import picocli.CommandLine.ParseResult;
  * Names the cluster before a command changes it, and asks first if the docker command
  * points to another one.
  */
-public record ClusterNotice(DockerModCommand command) {
+public record ClusterNotice(Invocation command) {
 
 	static final String START = "Cluster: ";
 

@@ -8,10 +8,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.access.DockerFolder;
-import com.deblox.dockermod.cli.access.Login;
-import com.deblox.dockermod.cli.access.LoginContext;
-import com.deblox.dockermod.cli.access.LoginFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +90,15 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 		catch (CommandException ex) {
 			// it leads to no cluster, like the named pipe of Docker Desktop
 			return null;
+		}
+	}
+
+	/** Fails if docker could not check the certificate of a node. */
+	public static void checkTrust(NodeAddress address, @Nullable Path cacert) {
+		if (address.isTls() && cacert == null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"With TLS, a docker context needs the certificates that it trusts: name them with --cacert (Debian "
+							+ "has those of public certificate authorities in /etc/ssl/certs/ca-certificates.crt)");
 		}
 	}
 

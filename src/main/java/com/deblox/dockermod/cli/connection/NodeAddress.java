@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeAddress(URI uri) {
 
 	/** The default path of a node's unix socket. */
-	public static final String SOCKET = "/run/dockermod/docker.sock";
+	public static final String SOCKET = CliEnvironment.SOCKET;
 
 	private static final int DEFAULT_PORT = 8080;
 

@@ -17,8 +17,8 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -47,7 +47,7 @@ public final class EventsCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = { "-f", "--filter" }, paramLabel = "KEY=VALUE", completionCandidates = FilterWords.class,
 			description = "Only matching events: kind=KIND[,KIND…] (container-started, node-lost …), node=NAME, container=NAME")

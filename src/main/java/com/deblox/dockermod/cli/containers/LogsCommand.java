@@ -20,8 +20,8 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.IndexedContainers.Members;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
@@ -56,7 +56,7 @@ public final class LogsCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Parameters(arity = "0..*", paramLabel = "NAME", completionCandidates = MoveSubject.Names.class,
 			description = "Compose projects, or containers: a name, an id or its beginning, or NODE/ and one of these")

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -28,7 +28,7 @@ final class MoveFollower {
 	/** A node that has just started needs a moment to find its interrupted moves. */
 	private static final int MOST_UNLISTED = 60;
 
-	private final DockerModCommand command;
+	private final Invocation command;
 
 	private final MoveProgress progress;
 
@@ -37,7 +37,7 @@ final class MoveFollower {
 	/** The number of complete lists in a row that lacked the move. */
 	private int unlisted;
 
-	MoveFollower(DockerModCommand command, MoveProgress progress) {
+	MoveFollower(Invocation command, MoveProgress progress) {
 		this.command = command;
 		this.progress = progress;
 	}

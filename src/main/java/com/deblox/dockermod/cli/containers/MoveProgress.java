@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public final class MoveProgress {
 
 	private static final int TENTH = 10;
 
-	private final DockerModCommand command;
+	private final Invocation command;
 
 	private final boolean json;
 
@@ -47,7 +47,7 @@ public final class MoveProgress {
 
 	private long printedPercent;
 
-	public MoveProgress(DockerModCommand command, boolean json) {
+	public MoveProgress(Invocation command, boolean json) {
 		this.command = command;
 		this.json = json;
 	}

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -28,12 +28,12 @@ public final class MoveSeries {
 
 	public static final String ON_INTERRUPT = "Ctrl-C leaves the current move running, and no further move begins.";
 
-	private final DockerModCommand command;
+	private final Invocation command;
 
 	/** The progress of each move, by its id. */
 	private final Map<String, MoveProgress> moves = new HashMap<>();
 
-	public MoveSeries(DockerModCommand command) {
+	public MoveSeries(Invocation command) {
 		this.command = command;
 	}
 

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -65,7 +65,7 @@ public final class MoveSubject {
 	/**
 	 * Tells the user if the node took a project for a name that a container has, too.
 	 */
-	public void reportNamesake(String kind, String name, DockerModCommand command) {
+	public void reportNamesake(String kind, String name, Invocation command) {
 		if (!this.project && kind.equals("project")) {
 			new ProjectNames(command).reportContainerBeside(name);
 		}

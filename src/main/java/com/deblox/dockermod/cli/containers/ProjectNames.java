@@ -3,8 +3,8 @@ package com.deblox.dockermod.cli.containers;
 import java.util.List;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.IndexedContainers.Members;
 import com.deblox.dockermod.cli.output.CliJson;
 
@@ -15,7 +15,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * {@code logs}, a container with exactly this name comes first, and a project comes
  * before the beginning of an id. For {@code move} and {@code backup}, the node decides.
  */
-public record ProjectNames(DockerModCommand command) {
+public record ProjectNames(Invocation command) {
 
 	public static final String RULE = "A name can mean a container or a compose project. If both exist, move and backup take the project, "
 			+ "while update and logs take the container, and standard error says so. To choose in any of these commands, "

@@ -7,8 +7,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Finds the user's logins for an update. The node gets only those of the registries that
  * containers use.
  */
-record UpdateLogins(DockerModCommand command) {
+record UpdateLogins(Invocation command) {
 
 	/**
 	 * Returns the header with the logins, if there are any.

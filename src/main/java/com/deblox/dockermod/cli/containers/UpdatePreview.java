@@ -5,8 +5,8 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -18,7 +18,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  *
  * @param change the body that the update would send
  */
-record UpdatePreview(DockerModCommand command, JsonNode change) {
+record UpdatePreview(Invocation command, JsonNode change) {
 
 	/** Prints a line for each container of a response of {@code GET /cluster/updates}. */
 	void print(JsonNode check) {

@@ -4,8 +4,8 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,7 +28,7 @@ public final class ClusterCommand implements Runnable {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = "--directory", paramLabel = "FOLDER", scope = ScopeType.INHERIT, defaultValue = "/etc/dockermod",
 			description = "The folder in which this host's node starts (default: /etc/dockermod)")
@@ -101,7 +101,7 @@ public final class ClusterCommand implements Runnable {
 				+ ", and other nodes " + settings.member() + ".");
 	}
 
-	DockerModCommand parent() {
+	Invocation parent() {
 		return this.parent;
 	}
 

@@ -11,8 +11,6 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
 import com.deblox.dockermod.cli.backups.BackupOutput;
@@ -21,6 +19,8 @@ import com.deblox.dockermod.cli.backups.ClusterBackup;
 import com.deblox.dockermod.cli.backups.ClusterRestore;
 import com.deblox.dockermod.cli.backups.JobSettings;
 import com.deblox.dockermod.cli.backups.NightlyClient;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,7 +77,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		DockerModCommand command = this.cluster.parent();
+		Invocation command = this.cluster.parent();
 		List<JoiningHost> others = otherHosts();
 		JobSettings settings = JobSettings
 			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())

@@ -11,15 +11,14 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.findings.Finding.Severity;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeOptions;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.frontends.doctor.HostCheck;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -27,6 +26,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * {@code dockermod doctor}: checks this host's node and the cluster, and suggests fixes.
@@ -70,7 +71,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = "--directory", paramLabel = "FOLDER",
 			description = "The folder with the settings and templates of this host's node. Default: the current folder if it has "

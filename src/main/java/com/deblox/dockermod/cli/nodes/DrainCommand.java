@@ -13,9 +13,9 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.containers.MoveSeries;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -47,7 +47,7 @@ public final class DrainCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Parameters(paramLabel = "NODE", description = "The name of the node, as 'dockermod nodes' lists it")
 	private String node = "";

@@ -8,9 +8,9 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.IndexedContainers;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.containers.MovePreview;
@@ -25,13 +25,13 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  */
 final class DrainPreview {
 
-	private final DockerModCommand command;
+	private final Invocation command;
 
 	private final DryRun dryRun;
 
 	private final String node;
 
-	DrainPreview(DockerModCommand command, String node) {
+	DrainPreview(Invocation command, String node) {
 		this.command = command;
 		this.dryRun = new DryRun(command);
 		this.node = node;

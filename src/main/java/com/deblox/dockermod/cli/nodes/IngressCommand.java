@@ -15,9 +15,9 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
@@ -60,7 +60,7 @@ public final class IngressCommand implements Runnable {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Mixin
 	private ListOptions output = new ListOptions();
@@ -72,7 +72,7 @@ public final class IngressCommand implements Runnable {
 	}
 
 	/** For another command that starts proxies. */
-	IngressCommand(DockerModCommand parent) {
+	IngressCommand(Invocation parent) {
 		this.parent = parent;
 	}
 
@@ -278,7 +278,7 @@ public final class IngressCommand implements Runnable {
 				file + " is no YAML map" + place + ": write it as in \"ipAllowList: {sourceRange: [192.0.2.0/24]}\"");
 	}
 
-	DockerModCommand parent() {
+	Invocation parent() {
 		return this.parent;
 	}
 

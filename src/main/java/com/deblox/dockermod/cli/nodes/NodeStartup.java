@@ -6,8 +6,8 @@ import java.util.List;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.LinePrinter;
@@ -30,7 +30,7 @@ final class NodeStartup {
 
 	private static final String UNDO = "'dockermod cluster leave' undoes the changes";
 
-	private final DockerModCommand command;
+	private final Invocation command;
 
 	private final ClusterFolder folder;
 
@@ -38,11 +38,11 @@ final class NodeStartup {
 
 	private final Duration timeout;
 
-	NodeStartup(DockerModCommand command, ClusterFolder folder, ClusterSettings settings) {
+	NodeStartup(Invocation command, ClusterFolder folder, ClusterSettings settings) {
 		this(command, folder, settings, TIMEOUT);
 	}
 
-	NodeStartup(DockerModCommand command, ClusterFolder folder, ClusterSettings settings, Duration timeout) {
+	NodeStartup(Invocation command, ClusterFolder folder, ClusterSettings settings, Duration timeout) {
 		this.command = command;
 		this.folder = folder;
 		this.settings = settings;

@@ -3,9 +3,9 @@ package com.deblox.dockermod.cli.nodes;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ public final class NodeStateCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Parameters(paramLabel = "NODE", description = NODE_HELP)
 	private String node = "";

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.containers.MovePreview;
 import com.deblox.dockermod.cli.containers.MoveSeries;
@@ -44,7 +44,7 @@ public final class RebalanceCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Option(names = "--dry-run", description = "Only show the moves")
 	private boolean dryRun;

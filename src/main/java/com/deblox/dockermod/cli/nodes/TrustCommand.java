@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import picocli.CommandLine.Command;
@@ -62,7 +62,7 @@ final class TrustCommand implements Callable<Integer> {
 		if (this.dryRun) {
 			return this.ingress.preview("check the addresses, and trust " + trusted.orElse("nobody"));
 		}
-		DockerModCommand root = this.ingress.parent();
+		Invocation root = this.ingress.parent();
 		JsonNode hosts = root.node()
 			.exchangeIfKnown("PUT", DockerPath.of("cluster", "ingress", "trusted-proxies"), body, NodeClient.TIMEOUT,
 					"knows no trusted proxies: upgrade it first")

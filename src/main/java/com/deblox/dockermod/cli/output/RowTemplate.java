@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.access.AuditTable;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -101,11 +100,11 @@ final class RowTemplate {
 			if (part.field().equals(ALL)) {
 				ObjectNode all = JsonNodeFactory.instance.objectNode();
 				row.values().forEach(all::put);
-				return AuditTable.escaped(all.toString());
+				return TextFormat.escaped(all.toString());
 			}
 			String label = part.label();
 			String value = (label != null) ? row.labels().path(label).asString("") : row.get(part.field());
-			return part.isJson() ? AuditTable.escaped(JsonNodeFactory.instance.stringNode(value).toString())
+			return part.isJson() ? TextFormat.escaped(JsonNodeFactory.instance.stringNode(value).toString())
 					: printable(value);
 		});
 	}

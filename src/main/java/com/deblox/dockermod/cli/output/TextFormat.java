@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cli.CommandException;
@@ -36,6 +37,9 @@ public final class TextFormat {
 	private static final Pattern AGO = Pattern.compile("(?:(\\d+)W)?(?:(\\d+)D)?((?:\\d+H)?(?:\\d+M)?(?:\\d+S)?)");
 
 	private static final Pattern EPOCH = Pattern.compile("\\d{1,12}(\\.\\d{1,9})?");
+
+	/** Control characters, invisible ones, and all spaces but the ordinary one. */
+	private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}&&[^ ]]");
 
 	private TextFormat() {
 	}
@@ -154,6 +158,15 @@ public final class TextFormat {
 	public static String person(JsonNode name) {
 		String text = name.asString("");
 		return (text.equals("token") || text.equals("local")) ? "administrator" : text;
+	}
+
+	/** Escapes the characters that are unsafe for a terminal, as JSON does. */
+	public static String escaped(String text) {
+		return UNSAFE.matcher(text)
+			.replaceAll((unsafe) -> unsafe.group()
+				.chars()
+				.mapToObj((c) -> String.format(Locale.ROOT, "\\\\u%04x", c))
+				.collect(Collectors.joining()));
 	}
 
 }

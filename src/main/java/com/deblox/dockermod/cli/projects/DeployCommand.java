@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.access.DockerLogins;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ public final class DeployCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Mixin
 	private ComposeOptions compose = new ComposeOptions();

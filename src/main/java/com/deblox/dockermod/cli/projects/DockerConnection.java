@@ -10,21 +10,22 @@ import java.util.Map;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.access.DockerFolder;
-import com.deblox.dockermod.cli.access.LoginContext;
-import com.deblox.dockermod.cli.access.TlsEndpoint;
+import com.deblox.dockermod.cli.connection.DockerFolder;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.connection.TlsEndpoint;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Points the docker command at the node of this command, with its identity, whichever
@@ -36,14 +37,14 @@ final class DockerConnection {
 	private static final List<String> CONNECTION = List.of("DOCKER_CONTEXT", "DOCKER_TLS", "DOCKER_TLS_VERIFY",
 			"DOCKER_CERT_PATH", "DOCKER_CUSTOM_HEADERS");
 
-	private final DockerModCommand command;
+	private final Invocation command;
 
-	private DockerConnection(DockerModCommand command) {
+	private DockerConnection(Invocation command) {
 		this.command = command;
 	}
 
 	/** Sets the variables of a docker command, which are valid while the work runs. */
-	static <T> T use(DockerModCommand command, ProcessBuilder docker, Work<T> work) throws IOException {
+	static <T> T use(Invocation command, ProcessBuilder docker, Work<T> work) throws IOException {
 		Path folder = Files.createTempDirectory("dockermod-build");
 		// Ctrl-C skips the finally block
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> FileSystemUtils.deleteRecursively(folder.toFile())));

@@ -17,9 +17,9 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
@@ -78,7 +78,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		DockerModCommand command = this.projects.parent();
+		Invocation command = this.projects.parent();
 		Map<String, String> given = readFiles();
 		JsonNode opened = this.projects.open(this.name, this.node);
 		String home = text(opened, "dockerInstance");

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.ComposeSteps;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 
 /**
  * Runs {@code docker compose build} at the node of the command.
  */
-public record ProjectBuild(DockerModCommand command) {
+public record ProjectBuild(Invocation command) {
 
 	private static final Duration BUILD_TIME = Duration.ofHours(2);
 

@@ -15,8 +15,8 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * @param turn the id under which the node holds the project for this command, or
  * {@code null}
  */
-public record ProjectRun(DockerModCommand command, String name, @Nullable String turn) {
+public record ProjectRun(Invocation command, String name, @Nullable String turn) {
 
 	static final String HOME_HELP = "The home of the project, if it is new or several nodes have the name "
 			+ "(default: the node that has it, else the one that you are connected to)";
@@ -40,7 +40,7 @@ public record ProjectRun(DockerModCommand command, String name, @Nullable String
 	/** Several times the interval at which a node sends an empty line as a keep-alive. */
 	static final Duration SILENCE = Duration.ofMinutes(1);
 
-	ProjectRun(DockerModCommand command, String name) {
+	ProjectRun(Invocation command, String name) {
 		this(command, name, null);
 	}
 
@@ -105,7 +105,7 @@ public record ProjectRun(DockerModCommand command, String name, @Nullable String
 	 * Prints the deploy of a restore, whose first line names its project, and returns the
 	 * result.
 	 */
-	public static JsonNode followRestore(DockerModCommand command, EngineResponse response) {
+	public static JsonNode followRestore(Invocation command, EngineResponse response) {
 		try (BufferedReader lines = new BufferedReader(
 				new InputStreamReader(command.node().withIdleTimeout(response, SILENCE), StandardCharsets.UTF_8))) {
 			JsonNode first = CliJson.read(Objects.requireNonNullElse(lines.readLine(), "{}"));

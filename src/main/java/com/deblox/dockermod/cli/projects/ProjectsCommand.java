@@ -7,9 +7,9 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.IndexedContainers;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -37,7 +37,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Mixin
 	private ListOptions output = new ListOptions();
@@ -111,7 +111,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 		return ExitStatus.SUCCESS;
 	}
 
-	DockerModCommand parent() {
+	Invocation parent() {
 		return this.parent;
 	}
 

@@ -7,10 +7,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -41,11 +41,13 @@ public final class RollbackCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
-	@Parameters(arity = "0..1", paramLabel = "PROJECT",
-			description = "The compose project (default: that of this folder)")
+	@Parameters(arity = "0..1", paramLabel = "PROJECT", description = "The same as -p")
 	private @Nullable String name;
+
+	@Mixin
+	private ProjectOption project = new ProjectOption();
 
 	@Option(names = "--to", paramLabel = "NUMBER",
 			description = "The deploy to return to (default: the one before the current one, or the current one after an update)")
@@ -84,8 +86,7 @@ public final class RollbackCommand implements Callable<Integer> {
 		if (this.list && this.to != null) {
 			throw new CommandException(ExitStatus.USAGE, "--list and --to exclude each other: use one of them");
 		}
-		ProjectRun run = new ProjectRun(this.parent, (this.name != null) ? this.name : ComposeOptions
-			.projectOfFolder(this.parent.environment(), "Or name the project, as in 'dockermod rollback shop'"));
+		ProjectRun run = new ProjectRun(this.parent, this.project.resolve(this.parent.environment(), this.name));
 		if (this.show != null) {
 			show(run.history(this.node, this.show), this.show);
 			return ExitStatus.SUCCESS;

@@ -15,14 +15,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -47,7 +48,7 @@ public final class RunCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	@Parameters(index = "0", paramLabel = "SERVICE", description = "The service")
 	private String service = "";
@@ -56,9 +57,8 @@ public final class RunCommand implements Callable<Integer> {
 			description = "The command and its arguments (default: those of the service)")
 	private List<String> words = new ArrayList<>();
 
-	@Option(names = { "-p", "--project-name" }, paramLabel = "PROJECT",
-			description = "The compose project (default: that of this folder)")
-	private @Nullable String project;
+	@Mixin
+	private ProjectOption project = new ProjectOption();
 
 	@Option(names = "--on", paramLabel = "NODE",
 			description = "The home of the project, if several nodes have the name")
@@ -92,8 +92,7 @@ public final class RunCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.FAILED,
 					"This machine lacks the docker command, which attaches to the container: install it. It needs no daemon here");
 		}
-		String name = (this.project != null) ? this.project
-				: ComposeOptions.projectOfFolder(this.parent.environment(), "Or add -p PROJECT");
+		String name = this.project.resolve(this.parent.environment());
 		ProjectRun target = new ProjectRun(this.parent, name);
 		JsonNode preview = this.parent.node()
 			.exchangeIfKnown("POST", target.path("run", this.node).with("preview", true), request, NodeClient.TIMEOUT,

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
@@ -46,7 +46,7 @@ public final class SecretCommand implements Runnable {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
-	private DockerModCommand parent;
+	private Invocation parent;
 
 	/**
 	 * Returns the variables with which compose reads a project. An older node has no
@@ -207,7 +207,7 @@ public final class SecretCommand implements Runnable {
 				description = "A user, or a group as in @dev (default: the owner for whom you deploy)")
 		private @Nullable String owner;
 
-		void resolve(DockerModCommand command) {
+		void resolve(Invocation command) {
 			if (this.isForAll && !this.project.isEmpty()) {
 				throw new CommandException(ExitStatus.USAGE,
 						"--project-name and --all-projects exclude each other: use one of them");

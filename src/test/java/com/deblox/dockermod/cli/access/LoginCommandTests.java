@@ -22,6 +22,7 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.FakeNode;
+import com.deblox.dockermod.cli.connection.DockerFolder;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.features.oidc.SignInHttp;
@@ -32,6 +33,7 @@ import com.deblox.dockermod.server.security.PersonalCertificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;

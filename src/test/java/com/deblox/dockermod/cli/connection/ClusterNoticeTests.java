@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.cli.FakeNode;
-import com.deblox.dockermod.cli.access.DockerFolder;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import org.junit.jupiter.api.AfterEach;

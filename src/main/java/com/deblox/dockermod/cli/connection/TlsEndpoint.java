@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,9 +12,6 @@ import javax.net.ssl.SSLException;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.connection.ClusterTrust;
-import com.deblox.dockermod.cli.connection.NodeAddress;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,8 +8,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CliEnvironment;
-import com.deblox.dockermod.cli.connection.NodeAddress;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.server.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +29,7 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 	/**
 	 * Reads the final response of a sign-in. The clock of the node can differ from ours.
 	 */
-	static Login of(Target target, JsonNode answer, Instant now) {
+	public static Login of(Target target, JsonNode answer, Instant now) {
 		Duration life = Duration.between(Instant.parse(answer.path("issued").asString("")),
 				Instant.parse(answer.path("expires").asString("")));
 		// renew early, so that the docker command, which cannot renew, keeps working for
@@ -40,7 +38,7 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 				now.plus(life.dividedBy(4)), now.plus(life));
 	}
 
-	static Login parse(JsonNode json, CliEnvironment environment) {
+	public static Login parse(JsonNode json, CliEnvironment environment) {
 		String cacert = json.path("cacert").asString("");
 		Target target = new Target(NodeAddress.parse(json.path("node").asString(""), "node"),
 				NodeAddress.parse(json.path("address").asString(""), "address"),
@@ -51,7 +49,7 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 				Instant.parse(json.path("renewAfter").asString("")), Instant.parse(json.path("expires").asString("")));
 	}
 
-	ObjectNode json() {
+	public ObjectNode json() {
 		return JsonNodeFactory.instance.objectNode()
 			.put("node", this.target.node().toString())
 			.put("address", this.target.address().toString())
@@ -73,13 +71,13 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 	}
 
 	/** Whether a token comes from the cluster of this sign-in. */
-	boolean sharesCluster(String token) {
+	public boolean sharesCluster(String token) {
 		String authority = SignedTokens.authorityIn(token);
 		return authority != null && authority.equals(SignedTokens.authorityIn(this.token));
 	}
 
 	/** A logout must not return docker to the context of a sign-in that has ended. */
-	Login without(Target ended) {
+	public Login without(Target ended) {
 		Target own = this.target;
 		String former = ended.formerContext().equals(own.context()) ? "" : ended.formerContext();
 		return !own.formerContext().equals(ended.context()) ? this
@@ -88,7 +86,7 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 						this.token, this.renewal, this.renewAfter, this.expires);
 	}
 
-	boolean hasContextOf(Login other) {
+	public boolean hasContextOf(Login other) {
 		return this.target.context().equals(other.target.context());
 	}
 
@@ -100,7 +98,7 @@ public record Login(Target target, String token, String renewal, Instant renewAf
 	 * Sends the refresh token to a sign-in endpoint of the node, which needs no other
 	 * token.
 	 */
-	JsonNode send(String step) {
+	public JsonNode send(String step) {
 		NodeAddress address = this.target.address();
 		try (NodeClient client = new NodeClient(address, address.dialer(this.target.cacert(), this.token), null)) {
 			return client.exchange("POST", DockerPath.of("sign-in", step),

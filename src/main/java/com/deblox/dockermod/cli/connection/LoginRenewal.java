@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -48,7 +48,7 @@ public final class LoginFile {
 		this.file = (home != null) ? home.resolve(".dockermod", "login.json") : null;
 	}
 
-	Path path() {
+	public Path path() {
 		if (this.file == null) {
 			throw new CommandException(ExitStatus.USAGE,
 					"The variable HOME is not set: set it to a folder of your own");
@@ -82,7 +82,7 @@ public final class LoginFile {
 	}
 
 	/** Stores a sign-in as the latest one. */
-	void write(Login login) {
+	public void write(Login login) {
 		store(Stream.concat(Stream.of(login), all().stream().filter((each) -> !each.hasContextOf(login))).toList());
 	}
 
@@ -91,7 +91,7 @@ public final class LoginFile {
 		store(all().stream().map((each) -> each.hasContextOf(login) ? login : each).toList());
 	}
 
-	void delete(Login login) {
+	public void delete(Login login) {
 		store(all().stream()
 			.filter((each) -> !each.hasContextOf(login))
 			.map((each) -> each.without(login.target()))
@@ -117,7 +117,7 @@ public final class LoginFile {
 	 * Runs a change while no other command makes one. A provider may end a sign-in if it
 	 * gets one refresh token twice.
 	 */
-	<T extends @Nullable Object> T locked(Supplier<T> change) {
+	public <T extends @Nullable Object> T locked(Supplier<T> change) {
 		try {
 			PrivateFiles.createFolders(path().resolveSibling(""));
 			// the lock ends with its channel

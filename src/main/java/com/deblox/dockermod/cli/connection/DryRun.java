@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli;
+package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -10,7 +10,8 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.core.tokens.TokenNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +23,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * changes something, because an older node would ignore a parameter that it does not
  * know. A preview has a path of its own, which such a node refuses.
  */
-public record DryRun(DockerModCommand command) {
+public record DryRun(Invocation command) {
 
 	public static final String HELP = "Change nothing, and show what would happen";
 

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +15,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
-import com.deblox.dockermod.cli.connection.DockerContext;
-import com.deblox.dockermod.cli.connection.NodeAddress;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
@@ -29,11 +25,12 @@ import com.deblox.dockermod.server.security.SignedToken;
 import com.deblox.dockermod.server.security.SignedTokens;
 import com.deblox.dockermod.server.security.TokenText;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.FileSystemUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.FileSystemUtils;
 
 /**
  * A configuration folder of the docker command. Nothing in it names its own path, so it
@@ -74,7 +71,7 @@ public record DockerFolder(Path path) {
 	 * So this machine needs no docker command. The private key never leaves the folder.
 	 * @return the node's response about the certificate
 	 */
-	JsonNode writeCertificate(String context, TlsEndpoint endpoint, String token) {
+	public JsonNode writeCertificate(String context, TlsEndpoint endpoint, String token) {
 		Path files = certificates(context);
 		Path file = this.path.resolve("config.json");
 		try (NodeClient node = endpoint.client(token)) {
@@ -107,11 +104,28 @@ public record DockerFolder(Path path) {
 		}
 	}
 
+	/** Writes a context that sends a token in place of a client certificate. */
+	void writeWithToken(String context, NodeAddress node, @Nullable Path cacert, String token) {
+		try {
+			String trusted = (cacert != null && node.isTls()) ? Files.readString(cacert) : null;
+			FileSystemUtils.deleteRecursively(store("tls", context));
+			if (trusted != null) {
+				write(certificates(context).resolve("ca.pem"), trusted);
+			}
+			write(store("meta", context).resolve("meta.json"), description(context, node));
+		}
+		catch (IOException ex) {
+			throw failure("The context could not be written to " + this.path, ex);
+		}
+		writeToken(token);
+		keepToken(context, node, token);
+	}
+
 	/**
 	 * Keeps a token with its context, because the next context replaces the one in
 	 * {@code config.json}.
 	 */
-	void keepToken(String context, NodeAddress node, String token) {
+	public void keepToken(String context, NodeAddress node, String token) {
 		try {
 			write(store("meta", context).resolve(TOKEN_FILE),
 					JsonNodeFactory.instance.objectNode().put(node.dockerHost(), token).toString());
@@ -145,7 +159,7 @@ public record DockerFolder(Path path) {
 	}
 
 	/** Fails if docker would begin to send a token to the hosts of other contexts. */
-	void checkTokenStaysWith(String context, NodeAddress node, String token) {
+	public void checkTokenStaysWith(String context, NodeAddress node, String token) {
 		try {
 			List<String> others = otherHosts(context, node.dockerHost());
 			if (!others.isEmpty() && !isSameToken(token(), token)) {
@@ -205,7 +219,7 @@ public record DockerFolder(Path path) {
 	}
 
 	/** Fails if the folder cannot be written, or its {@code config.json} is damaged. */
-	void checkUsable() {
+	public void checkUsable() {
 		DryRun.checkCreatable(this.path);
 		change(Function.identity());
 	}
@@ -230,7 +244,7 @@ public record DockerFolder(Path path) {
 				&& headers.remove(AUTHORIZATION) != null);
 	}
 
-	void delete(String context) {
+	public void delete(String context) {
 		try {
 			FileSystemUtils.deleteRecursively(store("tls", context));
 			FileSystemUtils.deleteRecursively(store("meta", context));

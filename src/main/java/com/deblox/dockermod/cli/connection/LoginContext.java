@@ -1,22 +1,11 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
-import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.DockerModCommand;
-import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.connection.DockerContext;
-import com.deblox.dockermod.cli.connection.NodeOptions;
 
 /**
  * Writes and removes the docker context of a sign-in. With a client certificate, the
@@ -26,7 +15,7 @@ import com.deblox.dockermod.cli.connection.NodeOptions;
  */
 public record LoginContext(CliEnvironment environment) {
 
-	static final String NAME = "dockermod";
+	public static final String NAME = "dockermod";
 
 	/** The folder that the docker command uses in this process. */
 	public Path dockerConfig() {
@@ -35,7 +24,7 @@ public record LoginContext(CliEnvironment environment) {
 	}
 
 	/** Writes the context, and returns whether it has a certificate. */
-	boolean write(Login login) {
+	public boolean write(Login login) {
 		Login.Target target = login.target();
 		TlsEndpoint endpoint = !target.address().isTls() ? null
 				: TlsEndpoint.find(target.address(), target.cacert(), login.token(), (reason) -> {
@@ -50,19 +39,13 @@ public record LoginContext(CliEnvironment environment) {
 	}
 
 	private void writeWithToken(Login login) {
-		Map<String, String> variables = new HashMap<>(this.environment.env());
-		variables.put(NodeOptions.NODE, login.target().address().toString());
-		variables.put(NodeOptions.TOKEN, login.token());
-		ByteArrayOutputStream err = new ByteArrayOutputStream();
-		CliEnvironment quiet = new CliEnvironment(variables, InputStream.nullInputStream(),
-				OutputStream.nullOutputStream(), err, false, this.environment.socket(), this.environment.clock());
-		if (new DockerModCommand(quiet).run("context", login.target().context()) != ExitStatus.SUCCESS) {
-			throw new CommandException(ExitStatus.FAILED, err.toString(StandardCharsets.UTF_8).strip());
-		}
+		Login.Target target = login.target();
+		DockerContext.checkTrust(target.address(), target.cacert());
+		ownFolder().writeWithToken(target.context(), target.address(), target.cacert(), login.token());
 	}
 
 	/** Writes the context, and returns what the user needs to know about it. */
-	String begin(Login login, boolean use) {
+	public String begin(Login login, boolean use) {
 		String name = login.target().context();
 		if (!write(login)) {
 			return "This node issues no client certificates here. " + ((this.environment.program("docker") == null)
@@ -86,7 +69,7 @@ public record LoginContext(CliEnvironment environment) {
 	}
 
 	/** Deletes the key, the certificate and the token. */
-	void end(Login login) {
+	public void end(Login login) {
 		String name = login.target().context();
 		DockerFolder folder = new DockerFolder(login.target().dockerConfig());
 		if (folder.currentContext().equals(name)) {

@@ -1,0 +1,93 @@
+package com.deblox.dockermod.cli.connection;
+
+import java.io.IOException;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.output.LinePrinter;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+
+/**
+ * What a command gets for one run: the client of a node, its output, and its process.
+ */
+public class Invocation {
+
+	private final CliEnvironment environment;
+
+	private final LinePrinter out;
+
+	private final LinePrinter err;
+
+	@Mixin
+	public NodeOptions options = new NodeOptions();
+
+	private @Nullable NodeClient client;
+
+	/** Whether the command changes a cluster that it has not named yet. */
+	private boolean owesNotice;
+
+	public Invocation(CliEnvironment environment) {
+		this.environment = environment;
+		this.out = new LinePrinter(environment.out());
+		this.err = new LinePrinter(environment.err());
+	}
+
+	public CliEnvironment environment() {
+		return this.environment;
+	}
+
+	public LinePrinter out() {
+		return this.out;
+	}
+
+	/** Writes bytes to standard output as they are, and returns the exit status. */
+	public int printValue(byte[] value) {
+		try {
+			this.environment.out().write(value);
+			return ExitStatus.SUCCESS;
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The value cannot be written (" + TextFormat.reason(ex) + "): choose another output", ex);
+		}
+	}
+
+	public LinePrinter err() {
+		return this.err;
+	}
+
+	/**
+	 * The client of the chosen node. It is closed when the command ends. In a command
+	 * that changes the cluster, the first call names that cluster.
+	 */
+	public NodeClient node() {
+		NodeClient client = this.client;
+		if (client == null) {
+			NodeAddress address = this.options.address(this.environment);
+			String token = this.options.token(this.environment);
+			client = new NodeClient(address, this.options.dialer(this.environment, token), token,
+					this.options.closedSocket(this.environment));
+			this.client = client;
+		}
+		if (this.owesNotice) {
+			new ClusterNotice(this).print(client);
+			this.owesNotice = false;
+		}
+		return client;
+	}
+
+	/** Lets the next call of {@link #node} name the cluster. */
+	protected void announceChange() {
+		this.owesNotice = true;
+	}
+
+	protected void disconnect() {
+		if (this.client != null) {
+			this.client.close();
+		}
+	}
+
+}
