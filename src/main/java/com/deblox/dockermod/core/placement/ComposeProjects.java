@@ -59,6 +59,39 @@ final class ComposeProjects {
 	 * copy a moment ago.
 	 */
 	Set<NodeName> homes(String project) {
+		Set<NodeName> homes = presentHomes(project);
+		List<NodeName> former = Stream
+			.concat(this.containers.formerHomes(project).stream(),
+					this.resources.formerNodesOfVolumes(project).stream())
+			.filter((home) -> !homes.contains(home) && this.nodes.find(home) != null)
+			.toList();
+		// a client that removed its own copy must not get another one, unless a move took
+		// it
+		if (!homes.isEmpty() && !former.isEmpty() && !this.claims.isMoved(project)) {
+			homes.addAll(former);
+		}
+		return homes;
+	}
+
+	/**
+	 * Lets a constraint choose between the copies of a project that was created
+	 * separately on several hosts. A removed copy does not take a container away from the
+	 * client's own, where compose would miss it.
+	 * @param allowed the nodes that the container may run on
+	 * @return {@code null} if these choose none
+	 */
+	@Nullable NodeName chosenHome(CreateOrder order, List<NodeName> allowed) {
+		Set<NodeName> homes = homes(order.project());
+		if (homes.size() < 2) {
+			return null;
+		}
+		Set<NodeName> choices = (order.asked() != null && homes.contains(order.asked())) ? presentHomes(order.project())
+				: homes;
+		List<NodeName> remaining = allowed.stream().filter(homes::contains).toList();
+		return (remaining.size() == 1 && choices.containsAll(remaining)) ? remaining.getFirst() : null;
+	}
+
+	private Set<NodeName> presentHomes(String project) {
 		Set<NodeName> homes = new TreeSet<>();
 		for (NodeName home : this.containers.homes(project)) {
 			if (this.nodes.find(home) != null) {
@@ -79,16 +112,6 @@ final class ComposeProjects {
 			.forEach(homes::add);
 		if (homes.isEmpty()) {
 			homes.addAll(this.resources.nodesOfNetworks(project));
-		}
-		List<NodeName> former = Stream
-			.concat(this.containers.formerHomes(project).stream(),
-					this.resources.formerNodesOfVolumes(project).stream())
-			.filter((home) -> !homes.contains(home) && this.nodes.find(home) != null)
-			.toList();
-		// a client that removed its own copy must not get another one, unless a move took
-		// it
-		if (!homes.isEmpty() && !former.isEmpty() && !this.claims.isMoved(project)) {
-			homes.addAll(former);
 		}
 		return homes;
 	}

@@ -3,7 +3,6 @@ package com.deblox.dockermod.core.placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -314,21 +313,16 @@ public final class Placement implements MeterBinder {
 			.toList();
 	}
 
-	/**
-	 * A constraint can choose between copies of a project that was created separately on
-	 * several hosts.
-	 */
 	private @Nullable NodeName homeOf(CreateOrder order, @Nullable ContainerEntry original, List<Node> nodes) {
 		if (original != null && !order.project().isEmpty() && original.project().equals(order.project())
 				&& this.nodes.find(original.home()) != null) {
 			return original.home();
 		}
-		Set<NodeName> homes = this.projects.homes(order.project());
-		List<NodeName> remaining = nodes.stream().map(Node::name).filter(homes::contains).toList();
-		if (homes.size() > 1 && remaining.size() == 1) {
-			return remaining.getFirst();
+		NodeName chosen = this.projects.chosenHome(order, nodes.stream().map(Node::name).toList());
+		if (chosen != null) {
+			return chosen;
 		}
-		NodeName former = homes.isEmpty() ? this.projects.formerHome(order) : null;
+		NodeName former = this.projects.homes(order.project()).isEmpty() ? this.projects.formerHome(order) : null;
 		List<Node> available = nodes.stream().filter(Placement::isAvailable).toList();
 		PlacementFilter room = NodeStateFilter.withRoom(available);
 		return this.projects.findOrClaimHome(order.spec(), (former != null) ? former : order.asked(),

@@ -155,6 +155,21 @@ class LocalityFilterTests {
 	}
 
 	@Test
+	void homeWhenAConstraintNamesTheHostOfARemovedCopyIsTheClientsOwn() {
+		for (String node : List.of("a", "b")) {
+			this.cluster.containers.put(node, new ContainerEntry(node, new NodeName(node), List.of("wiki-db-1"),
+					"alpine", "running", Map.of("com.docker.compose.project", "wiki"), 1, List.of()));
+		}
+		this.cluster.containers.remove("b");
+		await().until(() -> this.cluster.index.formerHomes("wiki").contains(RoutingCluster.B));
+		Candidates candidates = this.cluster.placement.candidates(order("""
+				{"Labels": {"com.docker.compose.project": "wiki"}, "Env": ["constraint:node==b"]}""", null,
+				RoutingCluster.A));
+		assertThat(candidates.all()).containsExactly(RoutingCluster.B);
+		assertThat(candidates.home()).isEqualTo(RoutingCluster.A);
+	}
+
+	@Test
 	void candidatesWhenHostsBeganProjectApartAreTheAskedCopy() {
 		container("1", "a", "shop-db-1", Map.of("com.docker.compose.project", "shop"));
 		container("2", "b", "shop-db-1", Map.of("com.docker.compose.project", "shop"));
