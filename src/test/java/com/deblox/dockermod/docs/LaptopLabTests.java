@@ -36,7 +36,11 @@ class LaptopLabTests extends LabTests {
 			mkdir ~/built && cd ~/built
 			echo 'FROM busybox' >Dockerfile
 			echo 'services: {web: {build: ., command: sleep 600, stop_signal: KILL}}' >compose.yaml
+			mkdir -p ~/.ssh && printf '%s\\n' 'PermitLocalCommand yes' 'LocalCommand echo >>~/logins' >>~/.ssh/config
 			dockermod deploy
+			dockermod run web true
+			diff <(wc -l <~/logins) <(echo 2)
+			timeout 30 sh -c 'while pgrep -u dana -x ssh; do sleep 0.2; done'
 			dockermod --context production deploy
 			echo 'x-dockermod: {cluster: production}' >>compose.yaml
 			sed -i 's/build: ./image: busybox/' compose.yaml

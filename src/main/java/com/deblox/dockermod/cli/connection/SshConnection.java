@@ -53,22 +53,34 @@ final class SshConnection implements Connection {
 	}
 
 	static Connection open(URI uri, CliEnvironment environment) throws IOException {
-		Matcher address = ADDRESS.matcher(uri.toString());
 		Path program = environment.program("ssh");
-		if (program == null || !address.matches()) {
+		if (program == null) {
 			throw new Failure("this machine has no ssh command");
 		}
+		List<String> destination = destination(uri);
 		List<String> words = new ArrayList<>(
 				List.of(program.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15"));
+		words.addAll(SshSharing.options(program, destination));
+		words.addAll(destination);
+		words.addAll(List.of("docker", "--host", "unix://" + socket(uri), "system", "dial-stdio"));
+		return new SshConnection(new ProcessBuilder(words).start());
+	}
+
+	/** Returns the arguments of ssh that name the user, the port and the host. */
+	static List<String> destination(URI uri) {
+		Matcher address = ADDRESS.matcher(uri.toString());
+		if (!address.matches()) {
+			throw new IllegalArgumentException(uri + " is no address for ssh");
+		}
+		List<String> words = new ArrayList<>();
 		if (address.group("user") != null) {
 			words.addAll(List.of("-l", address.group("user")));
 		}
 		if (address.group("port") != null) {
 			words.addAll(List.of("-p", address.group("port")));
 		}
-		words.addAll(List.of("--", address.group("host").replaceAll("[\\[\\]]", ""), "docker", "--host",
-				"unix://" + socket(uri), "system", "dial-stdio"));
-		return new SshConnection(new ProcessBuilder(words).start());
+		words.addAll(List.of("--", address.group("host").replaceAll("[\\[\\]]", "")));
+		return words;
 	}
 
 	private String readErrors() {

@@ -16,6 +16,7 @@ import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.connection.SshSharing;
 import com.deblox.dockermod.cli.connection.TlsEndpoint;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
@@ -83,6 +84,7 @@ final class DockerConnection {
 		}
 		CONNECTION.forEach(variables::remove);
 		variables.put("DOCKER_HOST", address.dockerHost());
+		SshSharing.passOn(address, environment, folder, variables);
 		if (address.isTls()) {
 			variables.putAll(Map.of("DOCKER_TLS_VERIFY", "1", "DOCKER_CERT_PATH", folder.toString()));
 		}
