@@ -25,7 +25,7 @@
 		<delete file="${target}/runtime.txt"/>
 		<exec executable="${java.home}/bin/jlink" failonerror="true">
 			<arg line="--add-modules ${runtime.modules} --output ${target}/runtime"/>
-			<arg line="--no-header-files --no-man-pages --compress zip-6"/>
+			<arg value="@${basedir}/src/build/jlink.options"/>
 		</exec>
 		<echo file="${target}/runtime.txt" message="${runtime.made.of}"/>
 	</target>
