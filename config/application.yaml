@@ -140,6 +140,9 @@
 #    log-reads: false              # true: the audit records who reads whose logs
 #    max-size: 100MB               # the disk space for the records of this node
 #    folder: /var/lib/dockermod/audit
+#  kept-logs:                      # the logs of replaced containers
+#    max-age: 14d                  # 0: this host keeps none
+#    max-size: 200MB               # the disk space for each owner
 #  history:
 #    enabled: true                 # false: this node keeps no last hour for the charts of the web UI
 #  bus:

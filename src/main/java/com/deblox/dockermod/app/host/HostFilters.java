@@ -31,6 +31,8 @@ import com.deblox.dockermod.features.ingress.IngressFilter;
 import com.deblox.dockermod.features.ingress.LabelWarnings;
 import com.deblox.dockermod.features.leases.LeaseFilter;
 import com.deblox.dockermod.features.limits.LimitsFilter;
+import com.deblox.dockermod.features.logs.KeptLogFilter;
+import com.deblox.dockermod.features.logs.LogKeeper;
 import com.deblox.dockermod.features.logs.LogSearchFilter;
 import com.deblox.dockermod.features.moves.MoveFilter;
 import com.deblox.dockermod.features.overlay.OverlayFilter;
@@ -46,7 +48,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code records},
  * {@code overlays}, {@code imageIds} and {@code networkIds}.
  * <p>
- * The reasons for the order: the first five need no daemon, and the next four turn one
+ * The reasons for the order: the first six need no daemon, and the next four turn one
  * request into several, which must all pass {@code rights}. {@code rights} comes before
  * the filters that ask the daemon or change a request, so that none of them works for a
  * user who lacks the permission. The ids come late, because all filters before them work
@@ -57,6 +59,8 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param departures learns which containers leave the traffic
  * @param audit searches in the audit records of this node, for administrators
  * @param history answers with the last hour of this host, and checks the owners itself
+ * @param keptLogs answers with the logs of removed containers, and checks the owners
+ * itself
  * @param backups runs backups and restores for administrators, and passes the other verbs
  * on to {@code moves}
  * @param moves runs moves for administrators, and freezes the containers that move
@@ -78,6 +82,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param fileSupply writes the files of a compose project that a new container mounts
  * @param records records the request for each new container
  * @param earlyChecks lets Docker check the health of a deployed container from its start
+ * @param logKeeper copies the log of a container before its removal
  * @param logSearch searches the log of a container
  * @param stats measures the containers and the host
  * @param starts brings a failed start into the list of problems
@@ -94,20 +99,22 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * subnets} or the daemon chose it
  */
 record HostFilters(LeaseFilter leases, MemberViews members, Departures departures, AuditFilter audit,
-		HistoryFilter history, BackupFilter backups, MoveFilter moves, ComposeFilter compose, SnapshotFilter snapshots,
-		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, LabelWarnings labels,
-		IngressFilter ingress, RightsFilter rights, LimitsFilter limits, HomeFilter homes,
-		FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records, EarlyCheckFilter earlyChecks,
-		LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
-		ImageTagFilter imageTags, ImagePruneFilter imagePrunes, ImageIdFilter imageIds, ImageExportFilter imageExports,
+		HistoryFilter history, KeptLogFilter keptLogs, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
+		SnapshotFilter snapshots, RecreationFilter recreation, FilesFilter files, BuildsFilter builds,
+		IndexFilter index, LabelWarnings labels, IngressFilter ingress, RightsFilter rights, LimitsFilter limits,
+		HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records,
+		EarlyCheckFilter earlyChecks, LogKeeper logKeeper, LogSearchFilter logSearch, StatsFilter stats,
+		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
+		ImagePruneFilter imagePrunes, ImageIdFilter imageIds, ImageExportFilter imageExports,
 		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.backups, this.moves,
-				this.compose, this.snapshots, this.recreation, this.files, this.builds, this.index, this.labels,
-				this.ingress, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records,
-				this.earlyChecks, this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags,
-				this.imagePrunes, this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.keptLogs,
+				this.backups, this.moves, this.compose, this.snapshots, this.recreation, this.files, this.builds,
+				this.index, this.labels, this.ingress, this.rights, this.limits, this.homes, this.failoverFilter,
+				this.fileSupply, this.records, this.earlyChecks, this.logKeeper, this.logSearch, this.stats,
+				this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes, this.imageIds,
+				this.imageExports, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

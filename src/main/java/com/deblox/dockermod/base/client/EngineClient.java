@@ -39,6 +39,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Supplier<Deadline> deadlines,
 		@Nullable ApiVersion version, Refusal refusal, Sleeper sleeper) {
 
+	/** The parameter of a removal with which the host keeps the log of the container. */
+	public static final String KEEP_LOG = "keeplog";
+
 	/**
 	 * In later versions, daemons ignore a MAC address in the field where an inspected
 	 * container shows it.
@@ -286,6 +289,17 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 
 	public void removeWithVolumes(String id) {
 		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1).with("v", 1));
+	}
+
+	/**
+	 * Like {@link #remove}, but a host whose filters the request passes keeps the log.
+	 */
+	public void removeKeepingLog(String id) {
+		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1).with(KEEP_LOG, 1));
+	}
+
+	public void removeWithVolumesKeepingLog(String id) {
+		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1).with("v", 1).with(KEEP_LOG, 1));
 	}
 
 	/**

@@ -86,4 +86,9 @@ public enum TemporaryName {
 		return RETIRED_SUFFIX.matcher(name).replaceFirst("");
 	}
 
+	/** Returns the name that a container has while nothing replaces it. */
+	public static String lasting(String name) {
+		return withoutComposePrefix(withoutRetiredSuffix(original(name)));
+	}
+
 }

@@ -44,7 +44,10 @@ public enum Capability {
 	IMAGE_SPELLINGS,
 
 	/** It leaves a service stopped in a restore that makes no copy. */
-	RESTORE_SKIPS;
+	RESTORE_SKIPS,
+
+	/** It keeps the logs of the containers that nodes replace. */
+	KEPT_LOGS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

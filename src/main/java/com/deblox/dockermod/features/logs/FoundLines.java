@@ -49,7 +49,7 @@ record FoundLines(StreamedContainer container, LogPosition position, LogFeed fee
 		}
 	}
 
-	private static JsonNode parse(String line) throws IOException {
+	static JsonNode parse(String line) throws IOException {
 		try {
 			return JsonMapper.shared().readTree(line);
 		}

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.logs;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.regex.PatternSyntaxException;
 
@@ -64,6 +65,15 @@ record LogQuery(@Nullable Integer tail, @Nullable String since, @Nullable String
 		}
 		throw BadRequests.badRequest("The parameter \"" + name + "\" is \"" + BadRequests.shown(value)
 				+ "\": it must be a time, as in 2026-11-28T03:00:00Z, or seconds since 1970");
+	}
+
+	/** Converts seconds since 1970, which may have a fraction. */
+	static Instant timeOf(@Nullable String seconds, Instant otherwise) {
+		if (seconds == null) {
+			return otherwise;
+		}
+		BigDecimal time = new BigDecimal(seconds);
+		return Instant.ofEpochSecond(time.longValue(), time.remainder(BigDecimal.ONE).movePointRight(9).longValue());
 	}
 
 	/** Whether the client wants lines that are there already. */

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A search in the log of one container.
  *
- * @param pattern the text or the regular expression
+ * @param pattern the text or the regular expression, or {@code null} for all lines
  * @param context the number of lines to show before and after each hit
  * @param position where the search starts
  */
-record LogSearch(LogPattern pattern, int context, LogPosition position) {
+record LogSearch(@Nullable LogPattern pattern, int context, LogPosition position) {
 
 	private static final int MAX_CONTEXT = 100;
 
@@ -24,7 +24,8 @@ record LogSearch(LogPattern pattern, int context, LogPosition position) {
 			position.set(after, number(path.parameter("skip")));
 			position.repeat();
 		}
-		return new LogSearch(LogPattern.of(String.valueOf(path.parameter("search")), path.parameter("regex") != null),
+		String text = path.parameter("search");
+		return new LogSearch((text != null) ? LogPattern.of(text, path.parameter("regex") != null) : null,
 				Math.min(MAX_CONTEXT, number(path.parameter("context"))), position);
 	}
 

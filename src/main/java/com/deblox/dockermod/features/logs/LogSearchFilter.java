@@ -36,7 +36,8 @@ public final class LogSearchFilter implements EngineFilter {
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		LogSearch search = LogSearch.of(request.path());
 		EngineResponse log = next.execute(request.withPath(search.log(request.path())));
-		return log.isError() ? log : EngineResponse.ndjson(this.self, new SearchedLog(log.body(), search), log::close);
+		return log.isError() ? log
+				: EngineResponse.ndjson(this.self, new SearchedLog(log.body(), (line) -> true, search), log::close);
 	}
 
 }

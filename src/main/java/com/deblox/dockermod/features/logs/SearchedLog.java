@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.docker.LogPosition;
@@ -24,7 +25,11 @@ final class SearchedLog extends ProducedStream {
 	/** The longest text of the lines before a hit, in characters. */
 	private static final int MOST_KEPT = 128 * 1024;
 
+	private static final int BATCH = 16 * 1024;
+
 	private final LogReader log;
+
+	private final Predicate<LogReader.Line> part;
 
 	private final LogSearch search;
 
@@ -55,7 +60,9 @@ final class SearchedLog extends ProducedStream {
 
 	private boolean ended;
 
-	SearchedLog(InputStream log, LogSearch search) {
+	/** The part selects the lines to search in. */
+	SearchedLog(InputStream log, Predicate<LogReader.Line> part, LogSearch search) {
+		this.part = part;
 		this.log = new LogReader(log);
 		this.search = search;
 		this.position = search.position();
@@ -70,14 +77,17 @@ final class SearchedLog extends ProducedStream {
 	/** Returns the next lines, or an empty text at the end. */
 	private String search() throws IOException {
 		StringBuilder lines = new StringBuilder();
-		while (lines.isEmpty() && !this.ended) {
+		// only a kept log has no pattern, and its next line never keeps the others
+		// waiting
+		int least = (this.search.pattern() != null) ? 1 : BATCH;
+		while (lines.length() < least && !this.ended) {
 			LogReader.Line line = this.log.next();
 			this.ended = line == null;
-			if (line != null && this.position.pass(line.timestamp())) {
+			if (line != null && this.part.test(line) && this.position.pass(line.timestamp())) {
 				search(line, lines);
 			}
 			// after a break, the search resumes from this position
-			boolean isPause = !lines.isEmpty() && !this.log.hasBufferedLine();
+			boolean isPause = lines.length() >= least && !this.log.hasBufferedLine();
 			if (this.ended || isPause || System.nanoTime() - this.toldAt > PROGRESS.toNanos()) {
 				addProgress(lines);
 			}
@@ -96,7 +106,11 @@ final class SearchedLog extends ProducedStream {
 
 	private void search(LogReader.Line line, StringBuilder lines) {
 		this.searched++;
-		if (this.search.pattern().isIn(line.text())) {
+		LogPattern pattern = this.search.pattern();
+		if (pattern == null) {
+			show(line, false, lines);
+		}
+		else if (pattern.isIn(line.text())) {
 			this.hits++;
 			if (this.hasGap && this.hasShown) {
 				lines.append(new JsonLine().with("gap", true).line());

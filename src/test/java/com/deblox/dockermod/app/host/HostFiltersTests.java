@@ -35,10 +35,11 @@ class HostFiltersTests {
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
 			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter StatsFilter",
-			"GET, host/search, RightsFilter LogSearchFilter", "GET, host/invented, RightsFilter",
-			"POST, host/lease/renew, LeaseFilter RightsFilter", "GET, host/members, MemberViews RightsFilter",
-			"POST, host/restarts/adopt, RightsFilter FailoverFilter", "GET, invented, RightsFilter",
-			"GET, audit/records, AuditFilter RightsFilter", "GET, host/history, HistoryFilter RightsFilter",
+			"GET, host/logs/lines, KeptLogFilter RightsFilter", "GET, host/search, RightsFilter LogSearchFilter",
+			"GET, host/invented, RightsFilter", "POST, host/lease/renew, LeaseFilter RightsFilter",
+			"GET, host/members, MemberViews RightsFilter", "POST, host/restarts/adopt, RightsFilter FailoverFilter",
+			"GET, invented, RightsFilter", "GET, audit/records, AuditFilter RightsFilter",
+			"GET, host/history, HistoryFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })
 	void requestPassesTheFiltersThatConcernItsOperation(String method, String path, String passed) {

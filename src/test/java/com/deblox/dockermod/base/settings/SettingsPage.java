@@ -43,7 +43,7 @@ final class SettingsPage {
 		GROUPS.put("Updates", List.of("dockermod.update."));
 		GROUPS.put("The bus", List.of("dockermod.bus."));
 		GROUPS.put("The webhook", List.of("dockermod.webhook."));
-		GROUPS.put("Logs", List.of("logging.", "dockermod.audit."));
+		GROUPS.put("Logs", List.of("logging.", "dockermod.audit.", "dockermod.kept-logs."));
 		GROUPS.put("Traces", List.of("management.opentelemetry.", "management.tracing."));
 		GROUPS.put("Health and metrics", List.of("management."));
 		GROUPS.put("More", List.of(""));

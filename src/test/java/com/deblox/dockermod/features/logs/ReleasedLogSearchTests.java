@@ -49,6 +49,11 @@ class ReleasedLogSearchTests {
 		}
 	}
 
+	@Test
+	void keptLogKeepsItsFields() throws Exception {
+		Released.assertRecord("kept-log", KeptLog.class);
+	}
+
 	private EngineResponse answer(Sample sample) {
 		this.daemon.answers(200, sample.text("daemon"));
 		return new LogSearchFilter(NODE).execute(Requests.request("GET", DockerPath.parse(sample.text("path"))),

@@ -15,6 +15,7 @@ import java.util.Map;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TestNode;
@@ -71,6 +72,9 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -79,8 +83,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -233,6 +235,11 @@ public abstract class ServedApi {
 		@Bean
 		ClusterCheck clusterCheckup(TestNode node) {
 			return DoctorFixtures.on(node);
+		}
+
+		@Bean
+		StateFiles stateFiles() {
+			return new StateFiles(null);
 		}
 
 		@Bean
