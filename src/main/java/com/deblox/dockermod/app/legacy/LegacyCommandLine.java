@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.settings.Ranges;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
@@ -48,7 +49,7 @@ final class LegacyCommandLine implements EnvironmentPostProcessor, Ordered {
 	private static final Set<String> FLAGS = Set.of("-cluster", "-ha", "-worker");
 
 	private static final String FAILOVER = "a container fails over if it has a reschedule policy, "
-			+ "such as -e reschedule:on-node-failure";
+			+ "such as --label dockermod.failover=on-node-failure";
 
 	/** Options of Vert.x 2 that are ignored, each with the reason. */
 	private static final Map<String, String> IGNORED = Map.of("-cluster-port",

@@ -155,6 +155,9 @@ public final class Labels {
 	 */
 	public static final String FAILOVER = "dockermod.restart";
 
+	/** The {@link ReschedulePolicy} with which a client asks for failover. */
+	public static final String FAILOVER_POLICY = "dockermod.failover";
+
 	/** The id that all copies of a container with {@link #FAILOVER} share. */
 	public static final String LINEAGE = "dockermod.restart.id";
 

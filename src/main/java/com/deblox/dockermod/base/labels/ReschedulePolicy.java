@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The reschedule policy with which a container asks for failover, in the syntax of
- * classic Swarm.
+ * The policy with which a container asks for failover: in {@link Labels#FAILOVER_POLICY},
+ * or in the label or the variable of classic Swarm.
  */
 public enum ReschedulePolicy {
 
@@ -24,7 +24,10 @@ public enum ReschedulePolicy {
 	/** Never two copies at once. */
 	EXCLUSIVE("on-node-failure");
 
-	/** The label with the policy, as a JSON array. */
+	/**
+	 * Classic Swarm's label, a JSON array. Each container with a policy gets it, so nodes
+	 * of all versions read the same.
+	 */
 	public static final String LABEL = "com.docker.swarm.reschedule-policies";
 
 	/** The reason why a host cannot enforce {@link #EXCLUSIVE}. */
@@ -56,7 +59,7 @@ public enum ReschedulePolicy {
 	}
 
 	/**
-	 * Reads the policy that a client asks for, in the environment or in the label.
+	 * Reads the policy that a client asks for, in the environment or in a label.
 	 * @param spec the client's create spec
 	 * @return the policy, or {@code null} if it asks for none. A one-off command of
 	 * compose has none, as it has no restart policy
@@ -64,7 +67,8 @@ public enum ReschedulePolicy {
 	 */
 	public static @Nullable ReschedulePolicy askedIn(JsonNode spec) {
 		Stream<String> variables = variables(spec).map((variable) -> variable.asString().substring(VARIABLE.length()));
-		ReschedulePolicy policy = choose(Stream.concat(inLabel(spec.path("Labels")), variables));
+		Stream<String> labels = Stream.concat(Stream.of(plainLabel(spec)), inLabel(spec.path("Labels")));
+		ReschedulePolicy policy = choose(Stream.concat(labels, variables));
 		return spec.path("Labels").path(Labels.ONE_OFF).asString("").equals("True") ? null : policy;
 	}
 
@@ -88,25 +92,35 @@ public enum ReschedulePolicy {
 	}
 
 	/**
-	 * Treats a policy that an update has added or changed as newly requested. A variable
-	 * replaces the label.
-	 * @param before the spec of the old container
+	 * Treats a policy that an update has added or changed as newly requested. The changed
+	 * form replaces the others.
+	 * @param before the configuration of the old container
+	 * @param unchanged its spec, which lacks the labels of its image
 	 * @param spec the spec of the new one, which is changed
 	 */
-	public static void followChange(JsonNode before, ObjectNode spec) {
+	public static void followChange(JsonNode before, JsonNode unchanged, ObjectNode spec) {
 		List<JsonNode> variables = variables(spec).toList();
-		if (variables.equals(variables(before).toList())
+		boolean keepsPlainLabel = plainLabel(spec).equals(plainLabel(unchanged));
+		if (keepsPlainLabel && variables.equals(variables(before).toList())
 				&& before.path("Labels").path(LABEL).equals(spec.path("Labels").path(LABEL))) {
 			return;
 		}
 		ObjectNode labels = spec.withObjectProperty("Labels");
-		if (!variables.isEmpty()) {
+		if (keepsPlainLabel) {
+			labels.remove(Labels.FAILOVER_POLICY);
+		}
+		if (!variables.isEmpty()
+				|| (!keepsPlainLabel && before.path("Labels").path(LABEL).equals(labels.path(LABEL)))) {
 			labels.remove(LABEL);
 		}
 		moveToLabels(spec);
 		if (labels.has(Labels.FAILOVER) && before.path("Labels").has(Labels.LINEAGE)) {
 			labels.set(Labels.LINEAGE, before.path("Labels").path(Labels.LINEAGE));
 		}
+	}
+
+	private static String plainLabel(JsonNode spec) {
+		return spec.path("Labels").path(Labels.FAILOVER_POLICY).asString("");
 	}
 
 	private static Stream<JsonNode> variables(JsonNode spec) {
@@ -137,9 +151,9 @@ public enum ReschedulePolicy {
 			.findFirst()
 			.orElseThrow(() -> new EngineException(ErrorCode.BAD_REQUEST, null,
 					"The reschedule policy \"" + shown.substring(0, Math.min(shown.length(), 100))
-							+ "\" is unknown. Write one of reschedule:" + AVAILABLE.value
-							+ " (rather two copies than none), reschedule:" + EXCLUSIVE.value
-							+ " (never two copies) and reschedule:" + OFF));
+							+ "\" is unknown. Name one policy, as in the label " + Labels.FAILOVER_POLICY + ": "
+							+ AVAILABLE.value + " (rather two copies than none), " + EXCLUSIVE.value
+							+ " (never two copies) or " + OFF));
 	}
 
 }

@@ -43,6 +43,9 @@ public enum Capability {
 	/** It recognizes an image in whichever order a daemon writes its keys. */
 	IMAGE_SPELLINGS,
 
+	/** It reads the label {@code dockermod.failover}. */
+	FAILOVER_LABEL,
+
 	/** It leaves a service stopped in a restore that makes no copy. */
 	RESTORE_SKIPS,
 

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -296,8 +297,16 @@ public final class Placement implements MeterBinder {
 				rules.constraints().isEmpty() ? Map.of() : this.successors.successors());
 	}
 
-	/** An older node would serve a domain without its password. */
+	/**
+	 * An older node would serve a domain without its password, or recreate a container
+	 * without its failover.
+	 */
 	private void checkVersions(CreateOrder order) {
+		if (order.spec().path("Labels").has(Labels.FAILOVER_POLICY) && !order.caller().equals(Caller.NODE)) {
+			this.nodes.all()
+				.forEach((node) -> node.require(Capability.FAILOVER_LABEL,
+						"ignores the label " + Labels.FAILOVER_POLICY));
+		}
 		SiteLabels.findOption(order.spec().path("Labels").propertyNames())
 			.filter((label) -> !order.caller().equals(Caller.NODE))
 			.ifPresent((label) -> this.nodes.all()

@@ -30,8 +30,8 @@ final class OwnerLabel {
 			Labels.FAILOVER, Labels.LINEAGE, Labels.REPLACES);
 
 	/** They may also set {@link SiteLabels}, which count only for a granted domain. */
-	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.BACKUP, Labels.BACKUP_LEAVE, Labels.TRY,
-			Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES);
+	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.FAILOVER_POLICY, Labels.BACKUP,
+			Labels.BACKUP_LEAVE, Labels.TRY, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES);
 
 	private OwnerLabel() {
 	}

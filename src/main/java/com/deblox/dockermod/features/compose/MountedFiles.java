@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
@@ -49,7 +50,7 @@ final class MountedFiles {
 	 * The variables and labels that let a container run on another host than the home.
 	 */
 	static final List<String> LEAVING = List.of("reschedule:", "constraint:", "affinity:", "whitelist:",
-			"com.docker.swarm.");
+			"com.docker.swarm.", Labels.FAILOVER_POLICY);
 
 	private final ProjectId project;
 

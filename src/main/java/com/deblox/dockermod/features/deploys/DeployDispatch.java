@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.engine.Deadline;
@@ -10,6 +11,8 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.ProjectChange;
@@ -57,6 +60,11 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 			.with("turn", turn)
 			.with("home", runner.equals(home.name()) ? null : project.node());
 		try {
+			// only the runner parses the files, so any mention of the label counts
+			if (body != null && new String(body, StandardCharsets.UTF_8).contains(Labels.FAILOVER_POLICY)) {
+				this.cluster.node(runner.value())
+					.require(Capability.FAILOVER_LABEL, "ignores the label " + Labels.FAILOVER_POLICY);
+			}
 			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body),
 					(verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE);
 		}

@@ -39,7 +39,7 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 		service.path("environment")
 			.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeText.of(value)));
 		service.path("labels").forEachEntry((key, value) -> {
-			if (key.startsWith("com.docker.swarm.")) {
+			if (key.startsWith("com.docker.swarm.") || key.equals(Labels.FAILOVER_POLICY)) {
 				spec.withObjectProperty("Labels").put(key, ComposeText.of(value));
 			}
 		});

@@ -29,7 +29,7 @@ record WitnessSelector(List<String> configured, Nodes nodes, CopyRecords copies)
 		if (witnesses.size() < LEAST) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"The policy on-node-failure needs three nodes as witnesses, and the cluster has " + witnesses.size()
-							+ ": add a node, which may be drained, or use reschedule:on-node-failure-or-split");
+							+ ": add a node, which may be drained, or use the policy on-node-failure-or-split");
 		}
 		return witnesses;
 	}

@@ -16,8 +16,9 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.base.settings.EditDistance;
 import com.deblox.dockermod.server.web.BadRequests;
-import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Describes the labels that look like DockerMod's, and have no effect.
@@ -28,9 +29,9 @@ record IgnoredLabels(JsonNode labels, String whose) {
 
 	private static final List<String> WRONG_NUMBER = List.of("dockermod.domains", "dockermod.middleware");
 
-	private static final List<String> OF_USERS = Stream
-		.concat(SiteLabels.ALL.stream(), Stream.of(Labels.UPDATE, Labels.PLACEMENT, Labels.BACKUP, Labels.BACKUP_LEAVE,
-				Labels.TRY, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES, Caller.OWNER))
+	private static final List<String> OF_USERS = Stream.concat(SiteLabels.ALL.stream(),
+			Stream.of(Labels.UPDATE, Labels.FAILOVER_POLICY, Labels.PLACEMENT, Labels.BACKUP, Labels.BACKUP_LEAVE,
+					Labels.TRY, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES, Caller.OWNER))
 		.toList();
 
 	private static final Set<String> KNOWN = Stream

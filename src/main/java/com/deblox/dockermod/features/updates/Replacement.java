@@ -84,8 +84,9 @@ final class Replacement {
 		AmbiguousValues settled = AmbiguousValues.settle(before.doubts(), spec, image);
 		dropLostSources(spec);
 		SpecDiff differences = new SpecDiff(this.old, spec);
+		ObjectNode unchanged = spec.deepCopy();
 		this.change.apply(spec);
-		ReschedulePolicy.followChange(this.old.config(), spec);
+		ReschedulePolicy.followChange(this.old.config(), unchanged, spec);
 		if (imageName.equals(before.image())) {
 			ComposeImage.follow(this.old, spec, image, this.client);
 		}

@@ -42,7 +42,7 @@ class ReschedulePolicyTests {
 			"on-node-failure, reschedule:on-node-failure-or-split" })
 	void askedInWhenWordsAreWrongOrContradictNamesTheRightOnes(String label, String variable) {
 		assertThatThrownBy(() -> ReschedulePolicy.askedIn(spec(label, variable))).hasMessageContainingAll(label,
-				"reschedule:on-node-failure-or-split", "reschedule:off");
+				"dockermod.failover: on-node-failure-or-split", "or off");
 	}
 
 	@ParameterizedTest
@@ -61,7 +61,7 @@ class ReschedulePolicyTests {
 		before.withObjectProperty("Labels").put(Labels.LINEAGE, "f00d");
 		ObjectNode spec = before.deepCopy();
 		spec.withArrayProperty("Env").add(variable);
-		ReschedulePolicy.followChange(before, spec);
+		ReschedulePolicy.followChange(before, before, spec);
 		assertThat(ReschedulePolicy.of(spec.path("Labels"))).isEqualTo(expected);
 		assertThat(spec.path("Labels").has(Labels.LINEAGE)).isEqualTo(expected != null);
 	}
@@ -69,15 +69,57 @@ class ReschedulePolicyTests {
 	@Test
 	void followChangeGivesAPromiseOnlyForNewWords() {
 		ObjectNode spec = spec("on-node-failure");
-		ReschedulePolicy.followChange(spec("on-node-failure"), spec);
+		ReschedulePolicy.followChange(spec("on-node-failure"), spec("on-node-failure"), spec);
 		assertThat(ReschedulePolicy.of(spec.path("Labels"))).isNull();
-		ReschedulePolicy.followChange(spec(""), spec);
+		ReschedulePolicy.followChange(spec(""), spec(""), spec);
 		assertThat(ReschedulePolicy.of(spec.path("Labels"))).isEqualTo(ReschedulePolicy.EXCLUSIVE);
 	}
 
 	@Test
 	void ofWhenContainerHasOnlyTheWordsIsNull() {
 		assertThat(ReschedulePolicy.of(spec("[\"on-node-failure\"]").path("Labels"))).isNull();
+	}
+
+	@Test
+	void moveToLabelsWhenLabelIsPlainAddsTheOneThatAllVersionsRead() {
+		ObjectNode spec = withPlainLabel(spec(""), "on-node-failure");
+		ReschedulePolicy.moveToLabels(spec);
+		assertThat(spec.path("Labels").path(ReschedulePolicy.LABEL).asString()).isEqualTo("[\"on-node-failure\"]");
+		assertThat(ReschedulePolicy.of(spec.path("Labels"))).isEqualTo(ReschedulePolicy.EXCLUSIVE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, ''", "off, on-node-failure", "on-node-failure-or-split, on-node-failure" })
+	void askedInWhenPlainLabelIsWrongOrContradictsRefuses(String plain, String classic) {
+		assertThatThrownBy(() -> ReschedulePolicy.askedIn(withPlainLabel(spec(classic), plain)))
+			.hasMessageContaining("policy \"" + plain);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "on-node-failure, A=1, EXCLUSIVE", "on-node-failure-or-split, A=1, AVAILABLE", "off, A=1,", "'', A=1,",
+			"on-node-failure, reschedule:off,", "on-node-failure, reschedule:on-node-failure-or-split, AVAILABLE" })
+	void followChangeWhenLabelIsPlainTakesTheChangedForm(String label, String variable,
+			@Nullable ReschedulePolicy expected) {
+		ObjectNode before = withPlainLabel(spec(""), "on-node-failure");
+		ReschedulePolicy.moveToLabels(before);
+		ObjectNode spec = withPlainLabel(before.deepCopy(), label);
+		spec.withArrayProperty("Env").add(variable);
+		ReschedulePolicy.followChange(before, before, spec);
+		assertThat(ReschedulePolicy.of(spec.path("Labels"))).isEqualTo(expected);
+		assertThat(ReschedulePolicy.askedIn(spec)).isEqualTo(expected);
+	}
+
+	@Test
+	void followChangeWhenOnlyTheImageHasThePlainLabelKeepsThePolicy() {
+		ObjectNode spec = spec("on-node-failure");
+		ReschedulePolicy.moveToLabels(spec);
+		ReschedulePolicy.followChange(withPlainLabel(spec.deepCopy(), "off"), spec.deepCopy(), spec);
+		assertThat(ReschedulePolicy.of(spec.path("Labels"))).isEqualTo(ReschedulePolicy.EXCLUSIVE);
+	}
+
+	private static ObjectNode withPlainLabel(ObjectNode spec, String policy) {
+		spec.withObjectProperty("Labels").put("dockermod.failover", policy);
+		return spec;
 	}
 
 	private static ObjectNode spec(String label, String... variables) {

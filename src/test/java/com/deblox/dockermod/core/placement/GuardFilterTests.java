@@ -54,6 +54,21 @@ class GuardFilterTests {
 	}
 
 	@Test
+	void candidatesWhenAMemberWouldIgnoreTheFailoverLabelNameIt() {
+		Nodes nodes = spy(this.cluster.nodeA.nodes);
+		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.FAILOVER_LABEL)))
+			.given(nodes)
+			.all();
+		Placement placement = this.cluster.placement(nodes);
+		ObjectNode spec = RoutingCluster.spec("alpine");
+		spec.putObject("Labels").put(Labels.FAILOVER_POLICY, "on-node-failure-or-split");
+		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
+		assertThatThrownBy(() -> placement.candidates(order)).hasMessageContainingAll(Labels.FAILOVER_POLICY,
+				"upgrade c first");
+		assertThat(candidates(placement, "on-node-failure-or-split")).contains(RoutingCluster.A);
+	}
+
+	@Test
 	void candidatesWhenAMemberWouldIgnoreANamedRouteNameIt() {
 		Nodes nodes = spy(this.cluster.nodeA.nodes);
 		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.SITE_OPTIONS)))

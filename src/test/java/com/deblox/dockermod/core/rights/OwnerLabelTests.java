@@ -16,12 +16,12 @@ class OwnerLabelTests {
 	@Test
 	void writeKeepsTheLabelsOfARestartAndDropsUnknownOnesOfDockerMod() {
 		ObjectNode sent = JsonNodeFactory.instance.objectNode();
-		List.of(ReschedulePolicy.LABEL, Labels.FAILOVER, Labels.LINEAGE, Labels.FAILOVER + ".other", Labels.BUILDER,
-				Caller.OWNER)
+		List.of(ReschedulePolicy.LABEL, Labels.FAILOVER_POLICY, Labels.FAILOVER, Labels.LINEAGE,
+				Labels.FAILOVER + ".other", Labels.BUILDER, Caller.OWNER)
 			.forEach((name) -> sent.put(name, "bob"));
 		ObjectNode written = OwnerLabel.write(sent, "ann");
-		assertThat(written.propertyNames()).containsOnly(ReschedulePolicy.LABEL, Labels.FAILOVER, Labels.LINEAGE,
-				Caller.OWNER);
+		assertThat(written.propertyNames()).containsOnly(ReschedulePolicy.LABEL, Labels.FAILOVER_POLICY,
+				Labels.FAILOVER, Labels.LINEAGE, Caller.OWNER);
 		assertThat(written.path(Caller.OWNER).asString()).isEqualTo("ann");
 	}
 

@@ -141,9 +141,15 @@ class IngressRecipesLabTests extends AbstractIngressLabTests {
 				"sh", "-c", script));
 	}
 
-	/** Deploys a project of the page, with busybox in the place of its images. */
+	/**
+	 * Deploys the page's project, or its site under another name, with busybox in the
+	 * place of its images.
+	 */
 	private Dockermod deploy(String project, String label) {
-		String compose = fence("name: " + project + "\n").replace("example.com", this.zone)
+		String shown = fence("name: shop\n");
+		String compose = (project.equals("shop") ? shown
+				: shown.replaceFirst("(?s)  api:.*(?=networks:)", "").replace("shop", project))
+			.replace("example.com", this.zone)
 			.replace("    labels:\n      dockermod.domain", "    labels:\n      " + label + "\n      dockermod.domain")
 			.replaceAll("image: example/(\\w+)",
 					"image: busybox\n    environment: {V: $1}\n    expose: [80]\n    stop_signal: SIGKILL\n    command: SERVER")
