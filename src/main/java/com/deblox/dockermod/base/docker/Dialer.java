@@ -1,6 +1,7 @@
 package com.deblox.dockermod.base.docker;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
@@ -34,11 +35,16 @@ public interface Dialer {
 	}
 
 	/**
-	 * Creates a dialer for a TCP port with TLS.
-	 * @param timeout the longest time to connect, and again for the handshake
+	 * Creates a dialer for the first address of a host name that answers.
+	 * @param tls the certificates, or {@code null} to connect without TLS
+	 * @param timeout the longest time to connect to one address, and again for the
+	 * handshake
 	 */
-	static Dialer tls(String host, int port, SSLContext tls, Duration timeout) {
-		return () -> SocketConnection.tls(new InetSocketAddress(host, port), tls, timeout);
+	static Dialer anyAddress(String host, int port, @Nullable SSLContext tls, Duration timeout) {
+		return new HostDialer(() -> InetAddress.getAllByName(host),
+				(address) -> () -> (tls != null)
+						? SocketConnection.tls(new InetSocketAddress(address, port), tls, timeout)
+						: SocketConnection.plain(new InetSocketAddress(address, port), timeout));
 	}
 
 	static Dialer unix(String path) {

@@ -128,11 +128,12 @@ public record NodeAddress(URI uri) {
 		if (isUnix()) {
 			return Dialer.unix(this.uri.getPath());
 		}
-		return isTls() ? tlsDialer(sslContext(cacert, token)) : Dialer.tcp(this.uri.getHost(), port(), null);
+		return isTls() ? tlsDialer(sslContext(cacert, token))
+				: Dialer.anyAddress(this.uri.getHost(), port(), null, Dialer.TIMEOUT);
 	}
 
 	public Dialer tlsDialer(SSLContext trust) {
-		return Dialer.tls(this.uri.getHost(), port(), trust, TLS_TIMEOUT);
+		return Dialer.anyAddress(this.uri.getHost(), port(), trust, TLS_TIMEOUT);
 	}
 
 	private static SSLContext sslContext(@Nullable Path cacert, @Nullable String token) {
