@@ -80,9 +80,9 @@ public final class ComposeFilter implements EngineFilter {
 		LocalProjects projects = services.projects();
 		return switch (verb) {
 			case OPEN -> json(projects.open(project, request.path().values("file"), context));
-			case PREVIEW_APPLY, PREVIEW_DEPLOY, PREVIEW_ROLLBACK ->
+			case PREVIEW_APPLY, PREVIEW_DEPLOY, PREVIEW_ROLLBACK, PREVIEW_RESTART ->
 				json(services.checks().preview(callOf(verb, project, request)));
-			case APPLY, DEPLOY, ROLLBACK ->
+			case APPLY, DEPLOY, ROLLBACK, RESTART ->
 				lines(context, () -> services.sequence().start(callOf(verb, project, request)));
 			case PREVIEW_DOWN -> json(projects.previewDown(project, context));
 			case DOWN -> lines(context, () -> projects.down(project, context));
@@ -99,6 +99,7 @@ public final class ComposeFilter implements EngineFilter {
 			case APPLY, PREVIEW_APPLY -> new DeployCall.Edited();
 			case ROLLBACK, PREVIEW_ROLLBACK ->
 				this.services.get().reader().chooseRollback(project, request.path().parameter("to"));
+			case RESTART, PREVIEW_RESTART -> new DeployCall.Current();
 			default -> new DeployCall.Uploaded();
 		};
 		return new DeployCall(project, source, request.body(), request.path().parameter("turn"), request.context());

@@ -65,14 +65,20 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 				this.cluster.node(runner.value())
 					.require(Capability.FAILOVER_LABEL, "ignores the label " + Labels.FAILOVER_POLICY);
 			}
-			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body),
-					(verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE);
+			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body), lackOf(verb));
 		}
 		finally {
 			if (turn != null) {
 				this.turns.end(turn);
 			}
 		}
+	}
+
+	private static String lackOf(ComposeVerb verb) {
+		if (verb.concernsRestart()) {
+			return "cannot restart a service";
+		}
+		return (verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE;
 	}
 
 	static EngineRequest request(ProjectId project, DockerPath path, RequestContext context) {

@@ -20,6 +20,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -111,6 +112,19 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
 		preview(name, node, ComposeVerb.PREVIEW_ROLLBACK, to, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/restart")
+	void restart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), ComposeVerb.RESTART, null, turn, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/restart/preview")
+	void previewRestart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		preview(name, node, ComposeVerb.PREVIEW_RESTART, null, request, response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/deploys")

@@ -54,7 +54,7 @@ public record FolderChange(Origin origin, ProjectTree wanted, ProjectTree last, 
 			.stream()
 			.filter(texts(Verdict.NEWER)::contains)
 			.forEach((name) -> findings.warn("Somebody has changed " + Path.of(this.use.folder(), name) + " on " + node
-					+ " since the last deploy, and the rollback leaves that as it is."));
+					+ " since the last deploy, and that stays as it is."));
 	}
 
 	/**

@@ -209,7 +209,7 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 						+ "a service would not get the files of this deploy, because no deploy writes behind a link such as "
 						+ name(some) + ": copy them there yourself.");
 				case NEWER -> findings.warn(place + "somebody has changed " + name(some)
-						+ " since the last deploy, and the rollback leaves that as it is.");
+						+ " since the last deploy, and that stays as it is.");
 				default -> {
 					// the client expects the others
 				}

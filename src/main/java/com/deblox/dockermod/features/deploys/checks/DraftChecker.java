@@ -155,6 +155,9 @@ public final class DraftChecker {
 				plan.findings());
 		new MissingData(this.files, project, plan).report(request, context);
 		new FolderChecks(this.files).report(plan, context);
+		if (request.isRestart()) {
+			this.planner.checkRestart(plan, context);
+		}
 		EnvReferences references = new EnvReferences(draft.files());
 		if (request.origin().isApply()) {
 			checkEnvFiles(references, request, plan.findings());

@@ -71,7 +71,19 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.keySet()
 			.stream()
 			.filter((name) -> now.containsKey(name) && !run.skips(name))
-			.collect(Collectors.toMap(Function.identity(), changes::describe));
+			.collect(Collectors.toMap(Function.identity(), changes::describe, (one, same) -> one, TreeMap::new));
+		Deploy last = run.request().isRestart() ? this.history.find(run.project(), running.rollbackTo()).orElse(null)
+				: null;
+		if (last != null) {
+			// a restart makes no new version, whatever the other services have got
+			// meanwhile
+			services.keySet().removeIf(run::spares);
+			last.described().services().forEach(services::putIfAbsent);
+			versions.keySet().removeIf(run::spares);
+			last.versions().forEach(versions::putIfAbsent);
+			return running.withReport(running.described().ended(services, logs))
+				.succeeded(last.images(), last.overlapping(), last.waiting(), versions);
+		}
 		boolean keepsImages = run.request().origin() != Origin.OPENED;
 		return running.withReport(running.described().ended(services, logs))
 			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),

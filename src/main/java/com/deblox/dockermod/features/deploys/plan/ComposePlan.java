@@ -158,7 +158,7 @@ public final class ComposePlan {
 	 * Whether a service has changed, or shares something with one that has. The recursion
 	 * ends, because compose refuses a cycle of such services.
 	 */
-	private boolean isRecreated(String service, Set<String> changed) {
+	boolean isRecreated(String service, Set<String> changed) {
 		return changed.contains(service) || this.shared.getOrDefault(service, Set.of())
 			.stream()
 			.anyMatch((other) -> isRecreated(other, changed));

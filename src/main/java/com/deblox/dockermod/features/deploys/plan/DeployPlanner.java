@@ -86,6 +86,9 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		plan.steps(changes.hashes(), changes.imageIds(), goal.outdated())
 			.forEach((step) -> steps.put(step.service(), step));
 		goal.waiting().checkRollsOut(existing.isEmpty(), goal.changesNetwork());
+		if (goal.request().isRestart()) {
+			new RestartSteps(goal, existing).apply(plan, steps);
+		}
 		planJobs(model, existing, steps);
 		skipJobs(goal, !existing.isEmpty() && !goal.changesNetwork(), steps);
 		if (!goal.changesNetwork()) {
@@ -118,6 +121,20 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		Map<String, List<ContainerSummary>> existing = this.containers.list(checked.project(), context);
 		return new DeployPlan(checked.goal(), existing, checked.images(), plan(checked.goal(), existing, context),
 				checked.findings());
+	}
+
+	/**
+	 * Objects if a restart would undo what an update or compose has changed since the
+	 * last deploy.
+	 */
+	public void checkRestart(DeployPlan plan, RequestContext context) {
+		ServiceChanges changes = changes(plan.goal(), plan.containers(), this.images.finder(context));
+		plan.steps()
+			.stream()
+			.filter((step) -> step.is(Action.RECREATE) && changes.hasDrifted(step))
+			.forEach((step) -> plan.findings()
+				.object("The service " + step.service()
+						+ " has got another image, other settings or more replicas since the last deploy, and a restart would undo that: deploy that change first."));
 	}
 
 	/** Returns the ids of the images that a plan gives to existing services. */

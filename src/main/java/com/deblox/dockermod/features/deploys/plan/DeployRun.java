@@ -52,6 +52,12 @@ public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progr
 		return request().extras().skipped().contains(job);
 	}
 
+	/** Whether a restart leaves the containers of a service as they are. */
+	public boolean spares(String service) {
+		return request().isRestart()
+				&& !this.plan.services(DeployStep.Action.CREATE, DeployStep.Action.RECREATE).contains(service);
+	}
+
 	/** Whether a restore gives a service new containers, which do not run at its end. */
 	public boolean leavesStopped(String service) {
 		return this.data != null && this.data.skipped().contains(service);

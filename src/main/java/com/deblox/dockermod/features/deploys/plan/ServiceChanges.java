@@ -129,6 +129,17 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 		return hashes;
 	}
 
+	/**
+	 * Whether the replicas of a service differ from those that the last deploy has left.
+	 */
+	boolean hasDrifted(DeployStep step) {
+		String name = step.service();
+		boolean isRecorded = recorded(name).isPresent();
+		return newImage(name).isPresent() || replicas(name).count() > step.containers()
+				|| replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED)
+						|| !(isRecorded || row.label(Labels.CONFIG_HASH).equals(this.goal.hashes().get(name))));
+	}
+
 	List<String> newImages(List<DeployStep> plan) {
 		return plan.stream()
 			.filter((step) -> step.is(DeployStep.Action.RECREATE))
@@ -180,6 +191,9 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 		}
 		if (replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED))) {
 			causes.add("undoes an update");
+		}
+		if (this.goal.request().isRestart()) {
+			causes.add("restart");
 		}
 		if (causes.isEmpty()) {
 			causes.add(this.goal.request().draft().recreate() ? "forced"

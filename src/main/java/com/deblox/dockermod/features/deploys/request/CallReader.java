@@ -34,6 +34,7 @@ public record CallReader(DeployRequests requests, DeployHistory history, Project
 			case DeployCall.Earlier earlier -> this.requests.rollback(project, earlier.number(), call.body(), context);
 			case DeployCall.Previous previous -> this.requests.rollback(project,
 					findUpdated(project, context).orElse(previous.number()), call.body(), context);
+			case DeployCall.Current() -> this.requests.restart(project, call.body(), context);
 			case DeployCall.Given given -> given.request();
 		};
 	}

@@ -45,6 +45,10 @@ public record DeployCall(ProjectId project, Source source, byte @Nullable [] bod
 	record Previous(@Nullable String number) implements Source {
 	}
 
+	/** The last deploy. The body names the services to restart. */
+	public record Current() implements Source {
+	}
+
 	/** Another feature of this node has read the files. */
 	public record Given(DeployRequest request) implements Source {
 	}

@@ -45,7 +45,7 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 		JsonNode none = MissingNode.getInstance();
 		return new DeployRequest(origin, draft, layout, Images.missing(pinned, none),
 				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
-				new Extras("", false, List.of(), none, none, original));
+				new Extras("", false, List.of(), none, none, original, null));
 	}
 
 	/**
@@ -58,6 +58,11 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	/** Whether the files were read in the project's folder. */
 	public boolean isFromFolder() {
 		return this.origin.isApply() ? savesInFolder() : this.origin == Origin.OWN_FOLDER;
+	}
+
+	/** Whether this is a rollback to the last deploy that only replaces some services. */
+	public boolean isRestart() {
+		return this.extras.restarted() != null;
 	}
 
 	public DeployOptions options() {
@@ -109,15 +114,17 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * @param model the digests of the settings, as the client's compose has read them
 	 * @param data the folders that the client takes for data, and does not send
 	 * @param original in the preview of a copy, the project whose secrets it would get
+	 * @param restarted in a restart, its services, or an empty list for all
 	 */
 	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data,
-			@Nullable String original) {
+			@Nullable String original, @Nullable List<String> restarted) {
 
 		static Extras of(JsonNode json) {
 			String commit = json.at("/options/commit").asString("");
 			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
 					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
-					json.at("/options/model"), json.at("/options/data"), null);
+					json.at("/options/model"), json.at("/options/data"), null,
+					json.has("services") ? DockerFormat.texts(json.path("services")) : null);
 		}
 
 	}

@@ -142,6 +142,26 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 							+ " of " + project.name() + ": 'dockermod rollback --list " + project.name()
 							+ "' shows those that it has"));
 
+		return repeat(earlier, json, context);
+	}
+
+	/** Returns the request that repeats the last deploy for some services. */
+	DeployRequest restart(ProjectId project, byte @Nullable [] body, RequestContext context) {
+		JsonNode json = ProjectDraft.parse(body, List.of("services", "logins", "accept"));
+		if (!json.path("services").isArray() || !json.path("services").valueStream().allMatch(JsonNode::isString)) {
+			throw BadRequests
+				.badRequest("The field \"services\" is no list of names: name the services, or send [] for all");
+		}
+		Deploy last = this.history.of(project)
+			.stream()
+			.findFirst()
+			.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null,
+					"The cluster has no deploy of " + project.name() + ": run 'dockermod deploy' in its folder first"));
+		return repeat(last, json, context);
+	}
+
+	private DeployRequest repeat(Deploy earlier, JsonNode json, RequestContext context) {
+		ProjectId project = earlier.project();
 		Place place = locate(project, this.files.stored(project), earlier.files(), json, context);
 		return request(place, earlier.files(), json,
 				DeployRequest.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier, context);

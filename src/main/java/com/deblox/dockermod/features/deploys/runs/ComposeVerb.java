@@ -17,6 +17,9 @@ public enum ComposeVerb {
 	/** Deploys the files and the images of an earlier deploy. */
 	ROLLBACK("rollback"), PREVIEW_ROLLBACK("preview-rollback"),
 
+	/** Gives services new replicas of the current deploy. */
+	RESTART("restart"), PREVIEW_RESTART("preview-restart"),
+
 	/** Removes the containers and the networks. */
 	DOWN("down"), PREVIEW_DOWN("preview-down"),
 
@@ -50,6 +53,10 @@ public enum ComposeVerb {
 
 	public boolean concernsRollback() {
 		return this == ROLLBACK || this == PREVIEW_ROLLBACK;
+	}
+
+	public boolean concernsRestart() {
+		return this == RESTART || this == PREVIEW_RESTART;
 	}
 
 }

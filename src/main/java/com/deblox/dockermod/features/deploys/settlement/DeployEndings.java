@@ -153,7 +153,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 		EngineClient client = this.containers.client(run.context());
 		List<ContainerSummary> unwell = run.current(now)
 			.stream()
-			.filter((row) -> !run.leavesStopped(row.label(Labels.SERVICE)))
+			.filter((row) -> !run.leavesStopped(row.label(Labels.SERVICE)) && !run.spares(row.label(Labels.SERVICE)))
 			.filter((row) -> !run.isJob(row.label(Labels.SERVICE)) && !client.inspect(row.id()).isWell())
 			.toList();
 		this.containers.health(run.project(), now, run.context(), run.progress()).await(unwell, run.progress());
