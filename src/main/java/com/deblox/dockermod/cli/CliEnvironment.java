@@ -34,7 +34,7 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 	public static final String SOCKET = "/run/dockermod/docker.sock";
 
 	public static CliEnvironment ofProcess() {
-		return new CliEnvironment(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out),
+		return new CliEnvironment(ProcessText.variables(), System.in, new FileOutputStream(FileDescriptor.out),
 				new FileOutputStream(FileDescriptor.err), isTerminal(), Path.of(SOCKET), Clock.systemUTC());
 	}
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli;
 
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +66,16 @@ public final class DockerModCommand extends Invocation implements Runnable {
 	public static int execute(String... args) {
 		CliEnvironment environment = CliEnvironment.ofProcess();
 		String training = System.getProperty(CommandTraining.PROPERTY);
-		return (training != null) ? CommandTraining.run(environment, Path.of(training))
-				: new DockerModCommand(environment).run(args);
+		if (training != null) {
+			return CommandTraining.run(environment, Path.of(training));
+		}
+		DockerModCommand command = new DockerModCommand(environment);
+		try {
+			return command.run(ProcessText.arguments(args));
+		}
+		catch (CommandException ex) {
+			return command.reportFailure(ex);
+		}
 	}
 
 	/**
@@ -84,6 +93,7 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		line.setExecutionExceptionHandler((ex, command, result) -> reportFailure(ex));
 		line.setParameterExceptionHandler((ex, all) -> reportWrongUsage(ex));
 		line.setExecutionStrategy((parsed) -> {
+			FamilyMember.checkOptions(parsed);
 			if (this.options.hasContextOption() && isForThisHost(parsed)) {
 				return reportFailure(new CommandException(ExitStatus.USAGE,
 						"This command works on the host on which it runs: run it on a host of that cluster, without --context"));
@@ -94,7 +104,9 @@ public final class DockerModCommand extends Invocation implements Runnable {
 			return new CommandLine.RunLast().execute(parsed);
 		});
 		line.registerConverter(Path.class, environment()::path);
-		line.setCaseInsensitiveEnumValuesAllowed(true);
+		// @team is a group, and no file with arguments
+line.setExpandAtFiles(false);
+line.setCaseInsensitiveEnumValuesAllowed(true);
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
 		return line;
@@ -102,8 +114,9 @@ public final class DockerModCommand extends Invocation implements Runnable {
 
 	private static boolean isForThisHost(CommandLine.ParseResult parsed) {
 		CommandLine last = parsed.asCommandLineList().getLast();
-		return !last.isUsageHelpRequested()
-				&& last.getCommandSpec().qualifiedName().matches("dockermod (cluster .+|backups( setup| disable)?)");
+		return !last.isUsageHelpRequested() && last.getCommandSpec()
+			.qualifiedName()
+			.matches("dockermod (cluster .+|backups( setup| disable| secret)?)");
 	}
 
 	/** Skips the options that every command has, with their values. */
@@ -138,6 +151,10 @@ public final class DockerModCommand extends Invocation implements Runnable {
 				err().printNow(refused.getMessage());
 				return ExitStatus.USAGE;
 			}
+			if (ex instanceof InvalidPathException path) {
+				err().printNow(ProcessText.explain(path));
+				return ExitStatus.USAGE;
+			}
 			err().printNow("This is a bug of the command: " + ex);
 			return ExitStatus.FAILED;
 		}
@@ -147,7 +164,8 @@ public final class DockerModCommand extends Invocation implements Runnable {
 	}
 
 	private int reportWrongUsage(ParameterException ex) {
-		err().printNow(WrongUsage.explain(ex));
+		err().printNow((ex.getCause() instanceof InvalidPathException path) ? ProcessText.explain(path)
+				: WrongUsage.explain(ex));
 		return ExitStatus.USAGE;
 	}
 

@@ -52,10 +52,11 @@ class DockerModCommandTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "nodes", "ps", "logs", "events", "audit", "move", "backup", "restore", "failover",
-			"problems", "projects apply", "deploy", "rollback", "rebalance", "drain", "undrain", "register",
-			"unregister", "context", "share", "authority", "token renew", "completion", "help", "manual", "version",
-			"cluster create", "cluster invite", "cluster join", "cluster leave" })
+	@ValueSource(strings = { "nodes", "ps", "logs", "events", "audit", "move", "backups create", "backups restore",
+			"failover", "problems", "projects apply", "deploy", "rollback", "nodes rebalance", "nodes drain",
+			"nodes undrain", "nodes register", "nodes unregister", "context", "share", "certificates cluster-ca",
+			"token renew", "completion", "help", "manual", "version", "cluster create", "cluster invite",
+			"cluster join", "cluster leave" })
 	void helpDescribesOptionsAndExitStatus(String command) {
 		CommandResult result = CommandResult.at(this.node, (command + " --help").split(" ", -1));
 		assertThat(result.status()).isZero();
@@ -67,10 +68,10 @@ class DockerModCommandTests {
 	@Test
 	void helpHasGroupsWithOneLineForEachCommandAndExamples() {
 		CommandResult help = CommandResult.at(this.node, "help");
-		assertThat(help.lines()).containsSubsequence("Nodes:", "  nodes       List the nodes", "Examples:", "Options:");
-		assertThat(help.out()
-			.substring(help.out().indexOf("Containers and projects:"), help.out().indexOf("Options:"))
-			.lines()).allMatch((line) -> line.length() <= 80);
+		assertThat(help.lines()).containsSubsequence("Hosts:", "  nodes         List, drain and unregister the nodes",
+				"Examples:", "Options:");
+		assertThat(help.out().substring(help.out().indexOf("A project, "), help.out().indexOf("Options:")).lines())
+			.allMatch((line) -> line.length() <= 80);
 		assertThat(CommandResult.at(this.node, "cluster", "--help").out()).contains("Commands:", "  invite")
 			.doesNotContain("Examples:");
 	}
@@ -104,7 +105,7 @@ class DockerModCommandTests {
 			help docter      | There is no command 'docter': did you mean 'doctor'?
 			stop site        | There is no command 'stop': use 'docker stop'.
 			exec -d nginx    | There is no command 'exec': use 'docker exec'.
-			restart web      | There is no command 'restart': use 'docker restart'.
+			up -d            | There is no command 'up': use 'dockermod deploy'
 			ps --fitler=a=b  | Unknown option: '--fitler=a=b'. Did you mean '--filter'? 'dockermod ps --help'
 			""")
 	void runWhenWordIsWrongSuggestsRightOne(String args, String message) {
@@ -142,7 +143,9 @@ class DockerModCommandTests {
 					".B \"\\-n, \\-\\-tail=LINES\"\nOnly the last lines", ".B \"3\"\nno node answered",
 					"4: the list is incomplete", ".IP \"*\" \"2\"\nThe settings are readable");
 		CommandLine line = new DockerModCommand(CliEnvironment.ofProcess()).commandLine();
-		assertThat(line.getSubcommands().values()).hasSizeGreaterThan(10)
+		assertThat(line.getSubcommands().values())
+			.filteredOn((command) -> !command.getCommandSpec().usageMessage().hidden())
+			.hasSizeGreaterThan(10)
 			.allSatisfy((command) -> assertThat(page)
 				.containsOnlyOnce(".SS \"dockermod " + command.getCommandName() + "\"\n"));
 	}

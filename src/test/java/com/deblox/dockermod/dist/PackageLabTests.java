@@ -80,7 +80,7 @@ class PackageLabTests {
 	void installBringsManualAndCompletion() {
 		assertThat(this.host.run("dockermod nodes --json")).contains("\"dockerInstance\" : \"debian1\"");
 		assertThat(this.host.tried("dockermod --nodes 2>&1")).contains("Unknown option: '--nodes'", "status 2");
-		assertThat(this.host.run("zcat /usr/share/man/man1/dockermod.1.gz")).contains(".SS \"dockermod drain\"");
+		assertThat(this.host.run("zcat /usr/share/man/man1/dockermod.1.gz")).contains(".SS \"dockermod nodes drain\"");
 		assertThat(this.host.run("""
 				source /usr/share/bash-completion/completions/dockermod
 				COMP_LINE='dockermod drain ' COMP_POINT=16

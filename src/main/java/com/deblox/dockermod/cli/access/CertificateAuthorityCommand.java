@@ -14,7 +14,6 @@ import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.SignedTokens;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,9 +27,11 @@ import tools.jackson.databind.JsonNode;
 				+ "this is the CA that the token names." })
 public final class CertificateAuthorityCommand implements Callable<Integer> {
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
+
+	public CertificateAuthorityCommand(Invocation parent) {
+		this.parent = parent;
+	}
 
 	@Override
 	public Integer call() {

@@ -6,6 +6,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;

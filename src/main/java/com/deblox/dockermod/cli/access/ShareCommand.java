@@ -9,9 +9,11 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.containers.ProjectNames;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.projects.ProjectOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,8 +41,11 @@ public final class ShareCommand implements Callable<Integer> {
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
 
-	@Parameters(arity = "0..1", paramLabel = "PROJECT", description = "The compose project")
+	@Parameters(arity = "0..1", paramLabel = "PROJECT", description = "The same as -p")
 	private @Nullable String project;
+
+	@Mixin
+	private ProjectOption option = new ProjectOption();
 
 	@Option(names = "--days", paramLabel = "DAYS",
 			description = "The time for which the share is valid, at most 90 (default: 7)")
@@ -64,6 +69,13 @@ public final class ShareCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
+		if (this.project != null && !this.list && new ProjectNames(this.parent).meansList(this.project)) {
+			this.project = null;
+			this.list = true;
+		}
+		if (this.option.named() != null || (!this.list && this.revoke == null)) {
+			this.project = this.option.resolve(this.parent.environment(), this.project);
+		}
 		checkUsage();
 		if (this.project != null) {
 			share(this.project);

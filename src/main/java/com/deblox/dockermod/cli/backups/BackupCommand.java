@@ -28,7 +28,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -48,12 +47,10 @@ import tools.jackson.databind.JsonNode;
 				"", ProjectNames.RULE })
 public final class BackupCommand implements Callable<Integer> {
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
 
 	@Parameters(paramLabel = "NAME", arity = "0..1", completionCandidates = MoveSubject.Names.class,
-			description = "A compose project or a container")
+			description = "A compose project or a container (default: the project of this folder)")
 	private String name = "";
 
 	@Mixin
@@ -91,6 +88,10 @@ public final class BackupCommand implements Callable<Integer> {
 
 	private List<String> errors = List.of();
 
+	public BackupCommand(Invocation parent) {
+		this.parent = parent;
+	}
+
 	@Override
 	public Integer call() {
 		if (this.live && this.stop) {
@@ -102,6 +103,9 @@ public final class BackupCommand implements Callable<Integer> {
 		if (this.all) {
 			return backUpAll();
 		}
+		String ofFolder = (this.name.isEmpty() && !this.verify)
+				? this.subject.takeProjectOfFolder(this.parent.environment()) : null;
+		this.name = Objects.requireNonNullElse(ofFolder, this.name);
 		if (this.name.isEmpty()) {
 			throw new CommandException(ExitStatus.USAGE, "The backup needs a NAME: name a project, or use --all");
 		}

@@ -43,7 +43,8 @@ public final class BackupsCommand implements Callable<Integer> {
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
 
-	@Option(names = { "-p", "--project" }, paramLabel = "PROJECT", description = "List only the backups with this name")
+	@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
+			description = "List only the backups with this name")
 	private @Nullable String name;
 
 	@Mixin

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.BulkStream;
 import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.output.CliJson;
 
 /**
@@ -41,8 +42,7 @@ final class Restic extends BulkStream {
 		}
 		ProcessBuilder builder = new ProcessBuilder(
 				Stream.concat(Stream.of(program.toString(), "--quiet"), arguments.stream()).toList());
-		builder.environment().clear();
-		builder.environment().putAll(environment.env());
+		ProcessText.setVariables(builder, environment.env());
 		// the shell can have these for another repository
 		builder.environment().keySet().removeIf((name) -> name.matches("RESTIC_(PASSWORD|REPOSITORY|PROGRESS).*"));
 		builder.environment().putAll(settings.variables());

@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -32,9 +31,7 @@ import tools.jackson.databind.JsonNode;
 				"4:some data is missing, or the project does not run as before: standard error names it" })
 public final class RestoreCommand implements Callable<Integer> {
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
 
 	@Parameters(index = "0", paramLabel = "FILE",
 			description = "The archive of 'dockermod backup', or - for standard input")
@@ -85,6 +82,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
+
+	public RestoreCommand(Invocation parent) {
+		this.parent = parent;
+	}
 
 	@Override
 	public Integer call() {

@@ -163,6 +163,9 @@ public final class FailoverCommand implements Callable<Integer> {
 	}
 
 	private void list() {
+		if (this.name != null && new ProjectNames(this.parent).meansList(this.name)) {
+			this.name = null;
+		}
 		Listing listing = this.output.listing(this.json, "Name",
 				List.of("Name", "Node", "Promise", "State", "Witnesses", "Moved"));
 		JsonNode response = find();

@@ -96,6 +96,11 @@ public final class MoveCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws InterruptedException {
+		if (this.name != null && this.target == null && this.subject.isEmpty(false)
+				&& !(this.follow || this.cancel || this.clean) && new ProjectNames(this.parent).meansList(this.name)) {
+			this.name = null;
+			this.list = true;
+		}
 		checkUsage();
 		checkDryRun();
 		this.output.checkOnlyWithList(this.list);

@@ -3,10 +3,12 @@ package com.deblox.dockermod.cli.containers;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
+import com.deblox.dockermod.cli.projects.ProjectOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -20,7 +22,7 @@ public final class MoveSubject {
 	@Option(names = "--volume", description = "NAME is a volume")
 	private boolean volume;
 
-	@Option(names = { "-p", "--project" }, description = "NAME is a compose project")
+	@Option(names = { "-p", "--project-name", "--project" }, description = "NAME is a compose project")
 	private boolean project;
 
 	@Option(names = "--owner", paramLabel = "OWNER",
@@ -38,6 +40,15 @@ public final class MoveSubject {
 	public boolean isEmpty(boolean exceptOwner) {
 		return !this.volume && !this.project && (exceptOwner || this.owner == null) && this.from == null
 				&& this.leave.isEmpty();
+	}
+
+	/**
+	 * Makes the project of the current folder the subject, and returns its name, if there
+	 * is one.
+	 */
+	public @Nullable String takeProjectOfFolder(CliEnvironment environment) {
+		this.project = true;
+		return this.volume ? null : new ProjectOption().find(environment);
 	}
 
 	String withOwner(String name) {

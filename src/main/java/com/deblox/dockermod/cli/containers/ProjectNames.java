@@ -7,6 +7,7 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.IndexedContainers.Members;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.ListOptions;
 
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
@@ -57,6 +58,12 @@ public record ProjectNames(Invocation command) {
 		return members;
 	}
 
+	/** Whether a word is {@code ls}, and no container or project has that name. */
+	public boolean meansList(String word) {
+		return ListOptions.WORDS.contains(word) && containersNamed(word).isEmpty()
+				&& new IndexedContainers(this.command.node()).ofProject(word).containers().isEmpty();
+	}
+
 	/** Tells the user if a container has the name of the project that a node took. */
 	void reportContainerBeside(String project) {
 		try {
@@ -69,18 +76,21 @@ public record ProjectNames(Invocation command) {
 
 	/** Returns whether a container has the name of a project, and then says so. */
 	private boolean reportBoth(String name, String taken) {
-		List<String> containers = new IndexedContainers(this.command.node())
-			.list(IndexedContainers.PATH.with("name", name))
-			.stream()
-			.filter((container) -> CliJson.texts(container, "names").contains(name))
-			.map((container) -> text(container, "dockerInstance") + "/" + name)
-			.toList();
+		List<String> containers = containersNamed(name);
 		if (!containers.isEmpty()) {
 			this.command.err()
 				.printNow("A container and a project have the name " + name + ", and this command takes the " + taken
 						+ ". To choose, use --project " + name + " or " + String.join(" or ", containers));
 		}
 		return !containers.isEmpty();
+	}
+
+	private List<String> containersNamed(String name) {
+		return new IndexedContainers(this.command.node()).list(IndexedContainers.PATH.with("name", name))
+			.stream()
+			.filter((container) -> CliJson.texts(container, "names").contains(name))
+			.map((container) -> text(container, "dockerInstance") + "/" + name)
+			.toList();
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -19,9 +20,11 @@ import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
+import com.deblox.dockermod.cli.projects.ProjectOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,13 +54,20 @@ public final class PsCommand implements Callable<Integer> {
 			"CreatedAt", "RunningFor", "Moved", "Ports", "Labels", "Command", "Status", "Networks", "Mounts");
 
 	/** A daemon that hangs must not hold up the usual table. */
-	private static final Duration PORTS_TIME = Duration.ofSeconds(2);
+	static final Duration PORTS_TIME = Duration.ofSeconds(2);
 
 	private static final Duration DAEMONS_TIME = Duration.ofMinutes(1);
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
+
+	@Parameters(arity = "0..*", paramLabel = "SERVICE",
+			description = "Only these services of the project. Without a service or -p, the list has all containers")
+	private List<String> services = new ArrayList<>();
+
+	@Mixin
+	private ProjectOption project = new ProjectOption();
 
 	@Option(names = { "-a", "--all" }, description = "Include stopped containers")
 	private boolean all;
@@ -80,6 +90,9 @@ public final class PsCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
+		if (!this.services.isEmpty() || this.project.named() != null) {
+			this.filters.add("label=" + Labels.PROJECT + "=" + this.project.resolve(this.parent.environment()));
+		}
 		PsFilters filters = new PsFilters(this.filters);
 		Listing listing = this.output.listing(this.json, "ID", FIELDS)
 			.heading("ID", "CONTAINER ID")
@@ -87,7 +100,9 @@ public final class PsCommand implements Callable<Integer> {
 		boolean withStopped = this.all || filters.includesStopped();
 		ObjectNode response = new IndexedContainers(this.parent.node()).read(
 				filters.addTo(IndexedContainers.PATH.with("sort", "-created")),
-				(container) -> (withStopped || IndexedContainers.isAlive(container)) && filters.test(container));
+				(container) -> (withStopped || IndexedContainers.isAlive(container)) && filters.test(container)
+						&& (this.services.isEmpty()
+								|| this.services.contains(CliJson.text(container.path("labels"), Labels.SERVICE))));
 		List<JsonNode> containers = response.path("containers").valueStream().toList();
 		List<String> errors = new ArrayList<>();
 		response.path("nodes")
@@ -167,22 +182,27 @@ public final class PsCommand implements Callable<Integer> {
 		String id = container.path("containerId").asString("");
 		String name = container.path("name").asString("");
 		String age = TextFormat.ago(container.path("created"), now);
-		// the index has only the last state that the host reported
-		String shown = switch (this.nodeStates.getOrDefault(CliJson.text(container, "dockerInstance"), "")) {
-			case "lost" -> "host lost";
-			case "engine-down" -> "engine down";
-			default -> state;
-		};
+
 		listing.row(row.path("Labels"), this.noTrunc ? id : TextFormat.shortId(id), name, name,
-				container.path("dockerInstance").asString(""), container.path("image").asString(""), shown, age,
+				container.path("dockerInstance").asString(""), container.path("image").asString(""),
+				stateOn(this.nodeStates.getOrDefault(CliJson.text(container, "dockerInstance"), ""), state), age,
 				Objects.toString(TextFormat.instant(container.path("created")), Listing.NONE), age,
 				FailoverCommand.moved(container.path("reschedule").path("moved"), now), DaemonRows.ports(row),
 				TextFormat.labels(row.path("Labels")), row.path("Command").asString(""),
 				row.path("Status").asString(""), DaemonRows.networks(row), DaemonRows.mounts(row));
 	}
 
+	/** The index has only the last state that a host reported. */
+	static String stateOn(String ofNode, String state) {
+		return switch (ofNode) {
+			case "lost" -> "host lost";
+			case "engine-down" -> "engine down";
+			default -> state;
+		};
+	}
+
 	/** Adds the health of a running container, or the exit code of another one. */
-	private static String state(JsonNode container) {
+	static String state(JsonNode container) {
 		String detail = container.path("health").asString(container.path("exitCode").asString(""));
 		return container.path("state").asString("") + (detail.isEmpty() ? "" : " (" + detail + ")");
 	}

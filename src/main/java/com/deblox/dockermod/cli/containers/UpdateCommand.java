@@ -59,7 +59,7 @@ public final class UpdateCommand implements Callable<Integer> {
 			description = "All matching containers that run: node=NAME, name=TEXT, image=TEXT, label=KEY[=VALUE]")
 	private List<String> filters = new ArrayList<>();
 
-	@Option(names = { "-p", "--project" }, paramLabel = "PROJECT",
+	@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
 			description = "All containers of a compose project that run")
 	private @Nullable String project;
 

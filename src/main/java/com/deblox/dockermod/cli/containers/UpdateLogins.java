@@ -7,7 +7,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;

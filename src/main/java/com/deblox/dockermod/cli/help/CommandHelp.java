@@ -30,12 +30,13 @@ public record CommandHelp(CommandSpec spec) {
 			new Term(NodeOptions.TOKEN_FILE, "The file with the token, if there is neither --token-file nor a token."),
 			new Term("NO_COLOR", "If it has a value, the command prints no colours."));
 
-	/** Returns each subcommand once, however many aliases it has. */
+	/** Returns each listed subcommand once, however many aliases it has. */
 	public List<CommandHelp> subcommands() {
 		return this.spec.subcommands()
 			.values()
 			.stream()
 			.distinct()
+			.filter((line) -> !line.getCommandSpec().usageMessage().hidden())
 			.map((line) -> new CommandHelp(line.getCommandSpec()))
 			.toList();
 	}

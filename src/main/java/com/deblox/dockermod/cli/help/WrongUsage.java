@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.help;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,9 +21,13 @@ public final class WrongUsage {
 	 * The commands of docker that work on the cluster, and that this one leaves to it.
 	 */
 	private static final Set<String> DOCKER = Set.of("attach", "build", "commit", "compose", "container", "cp",
-			"create", "diff", "exec", "export", "history", "image", "images", "import", "info", "inspect", "kill",
-			"load", "network", "pause", "port", "pull", "push", "rename", "restart", "rm", "rmi", "save", "start",
-			"stats", "stop", "system", "tag", "top", "unpause", "volume", "wait");
+			"create", "diff", "exec", "export", "image", "images", "import", "info", "inspect", "kill", "load",
+			"network", "pause", "port", "pull", "push", "rename", "rm", "rmi", "save", "start", "stats", "stop",
+			"system", "tag", "top", "unpause", "volume", "wait");
+
+	/** The commands of compose that have another name here. */
+	private static final Map<String, String> COMPOSE = Map.of("up", "deploy", "down", "projects down", "ls",
+			"projects ls");
 
 	private WrongUsage() {
 	}
@@ -51,6 +56,9 @@ public final class WrongUsage {
 		boolean isRoot = start.isEmpty();
 		if (isRoot && DOCKER.contains(word)) {
 			return problem + ": use 'docker " + word + "'. 'dockermod context' connects docker to the cluster";
+		}
+		if (isRoot && COMPOSE.containsKey(word)) {
+			return problem + ": use 'dockermod " + COMPOSE.get(word) + "'";
 		}
 		Optional<String> nearest = nearest(word, parent.getSubcommands().keySet());
 		if (nearest.isPresent()) {

@@ -21,6 +21,7 @@ import com.deblox.dockermod.cli.backups.JobSettings;
 import com.deblox.dockermod.cli.backups.NightlyClient;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.domains.IngressCommand;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -45,9 +44,7 @@ public final class DrainCommand implements Callable<Integer> {
 	/** Several times the interval at which the node sends a space as a keep-alive. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
 
 	@Parameters(paramLabel = "NODE", description = "The name of the node, as 'dockermod nodes' lists it")
 	private String node = "";
@@ -71,6 +68,10 @@ public final class DrainCommand implements Callable<Integer> {
 
 	@Option(names = "--json", description = "With --stop or --move: print the progress as lines of JSON")
 	private boolean json;
+
+	public DrainCommand(Invocation parent) {
+		this.parent = parent;
+	}
 
 	@Override
 	public Integer call() {

@@ -10,7 +10,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -25,9 +24,7 @@ public final class NodeStateCommand implements Callable<Integer> {
 
 	private final String result;
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
 
 	@Parameters(paramLabel = "NODE", description = NODE_HELP)
 	private String node = "";
@@ -35,21 +32,22 @@ public final class NodeStateCommand implements Callable<Integer> {
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
 
-	private NodeStateCommand(String name, String result) {
+	private NodeStateCommand(Invocation parent, String name, String result) {
+		this.parent = parent;
 		this.name = name;
 		this.result = result;
 	}
 
-	public static CommandLine undrain() {
-		return of("undrain", "Lets a node take new containers again.", " takes new containers again.");
+	public static CommandLine undrain(Invocation parent) {
+		return of(parent, "undrain", "Lets a node take new containers again.", " takes new containers again.");
 	}
 
-	public static CommandLine register() {
-		return of("register", "Takes an unregistered node back into use.", " is in the pool.");
+	public static CommandLine register(Invocation parent) {
+		return of(parent, "register", "Takes an unregistered node back into use.", " is in the pool.");
 	}
 
-	private static CommandLine of(String name, String description, String result) {
-		CommandLine command = new CommandLine(new NodeStateCommand(name, result));
+	private static CommandLine of(Invocation parent, String name, String description, String result) {
+		CommandLine command = new CommandLine(new NodeStateCommand(parent, name, result));
 		command.getCommandSpec().usageMessage().description(description);
 		return command;
 	}

@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * {@code dockermod nodes}: lists the nodes of the cluster.
  */
-@Command(name = "nodes", aliases = "node", description = "Lists the nodes of the cluster, including lost ones.")
+@Command(name = "nodes", aliases = "node",
+		description = "Manages the nodes of the cluster. Without a command, it lists them, including lost ones.")
 public final class NodesCommand implements Callable<Integer> {
 
 	private static final List<String> FIELDS = List.of("Name", "State", "Running", "CPUs", "Memory", "Engine",

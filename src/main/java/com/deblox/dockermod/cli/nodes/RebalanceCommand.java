@@ -15,7 +15,6 @@ import com.deblox.dockermod.cli.containers.MoveSeries;
 import com.deblox.dockermod.cli.output.CliJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 import static com.deblox.dockermod.cli.output.CliJson.text;
@@ -42,15 +41,17 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 						+ "Ctrl-C leaves the current move running, and starts no further one." })
 public final class RebalanceCommand implements Callable<Integer> {
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
 
 	@Option(names = "--dry-run", description = "Only show the moves")
 	private boolean dryRun;
 
 	@Option(names = "--json", description = "Print the progress as lines of JSON")
 	private boolean json;
+
+	public RebalanceCommand(Invocation parent) {
+		this.parent = parent;
+	}
 
 	@Override
 	public Integer call() {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -23,9 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 				+ "containers keep running. The cluster forgets a lost node, which frees the names of its containers and volumes.")
 public final class UnregisterCommand implements Callable<Integer> {
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private Invocation parent;
+	private final Invocation parent;
 
 	@Parameters(paramLabel = "NODE", description = NodeStateCommand.NODE_HELP)
 	private String node = "";
@@ -36,6 +33,10 @@ public final class UnregisterCommand implements Callable<Integer> {
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
+
+	public UnregisterCommand(Invocation parent) {
+		this.parent = parent;
+	}
 
 	@Override
 	public Integer call() {

@@ -12,6 +12,9 @@ import picocli.CommandLine.Option;
  */
 public final class ListOptions {
 
+	/** The words that ask for a list, as in {@code docker volume ls}. */
+	public static final List<String> WORDS = List.of("ls", "list");
+
 	@Option(names = { "-q", "--quiet" }, description = "Print only the ids, or the names where there are no ids")
 	private boolean quiet;
 

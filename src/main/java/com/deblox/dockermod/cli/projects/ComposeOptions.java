@@ -38,7 +38,7 @@ final class ComposeOptions {
 					+ "folder or above it, and its override file)")
 	private List<Path> files = new ArrayList<>();
 
-	@Option(names = { "-p", "--project-name" }, paramLabel = "PROJECT",
+	@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
 			description = "The name of the project (default: COMPOSE_PROJECT_NAME, else 'name' in the files, else that "
 					+ "of the project directory)")
 	private @Nullable String name;

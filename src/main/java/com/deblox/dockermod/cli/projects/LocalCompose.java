@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -55,8 +56,7 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		ProcessBuilder builder = new ProcessBuilder(docker.toAbsolutePath().toString(), "compose");
 		builder.command().addAll(flags);
 		builder.command().addAll(List.of(arguments));
-		builder.environment().clear();
-		builder.environment().putAll(this.environment.env());
+		ProcessText.setVariables(builder, this.environment.env());
 		builder.environment().put("PWD", this.folder.toString());
 		return builder.directory(this.folder.toFile());
 	}

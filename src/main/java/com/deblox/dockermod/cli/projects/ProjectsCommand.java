@@ -87,10 +87,14 @@ public final class ProjectsCommand implements Callable<Integer> {
 	@Command(aliases = { "rm", "down" },
 			description = "Removes the containers and networks of a project, as 'docker compose down' does. Its volumes "
 					+ "and its files stay.")
-	int remove(@Parameters(paramLabel = "PROJECT", description = "The compose project") String name,
+	int remove(
+			@Parameters(
+					arity = "0..1", paramLabel = "PROJECT", description = "The same as -p") @Nullable String argument,
+			@Mixin ProjectOption project,
 			@Option(names = "--on", paramLabel = "NODE",
 					description = "The home of the project, if several nodes have the name") @Nullable String node,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		String name = project.resolve(this.parent.environment(), argument);
 		JsonNode opened = open(name, node);
 		String home = text(opened, "dockerInstance");
 		if (opened.path("files").isEmpty()

@@ -1,19 +1,16 @@
 package com.deblox.dockermod.cli.projects;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
-import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
- * {@code dockermod rollback}: lists the deploys of a project, and returns to one of them.
+ * {@code dockermod rollback}: returns a project to an earlier deploy.
  */
 @Command(name = "rollback",
 		description = "Returns a project to an earlier deploy, with its files and the same images. The cluster keeps "
@@ -53,11 +50,10 @@ public final class RollbackCommand implements Callable<Integer> {
 			description = "The deploy to return to (default: the one before the current one, or the current one after an update)")
 	private @Nullable Integer to;
 
-	@Option(names = "--list", description = "Only list the deploys, also the failed ones, the newest first")
+	@Option(names = "--list", description = "The same as 'dockermod history'")
 	private boolean list;
 
-	@Option(names = "--show", paramLabel = "NUMBER",
-			description = "Only print what a deploy has changed, and the output of a failed one")
+	@Option(names = "--show", paramLabel = "NUMBER", description = "The same as 'dockermod history NUMBER'")
 	private @Nullable Integer show;
 
 	@Option(names = "--skip", paramLabel = "JOB",
@@ -88,11 +84,11 @@ public final class RollbackCommand implements Callable<Integer> {
 		}
 		ProjectRun run = new ProjectRun(this.parent, this.project.resolve(this.parent.environment(), this.name));
 		if (this.show != null) {
-			show(run.history(this.node, this.show), this.show);
+			HistoryCommand.show(run.history(this.node, this.show), this.show, this.parent);
 			return ExitStatus.SUCCESS;
 		}
 		if (this.list) {
-			print(run.history(this.node, null));
+			HistoryCommand.print(run.history(this.node, null), this.output, this.parent);
 			return ExitStatus.SUCCESS;
 		}
 		return this.dryRun ? rollBack(run) : this.turn.during(run, this.node, true, this::rollBack);
@@ -131,45 +127,6 @@ public final class RollbackCommand implements Callable<Integer> {
 			.flatMap((deploy) -> deploy.path("images").valueStream())
 			.map((image) -> image.asString(""))
 			.toList();
-	}
-
-	private void print(JsonNode deploys) {
-		Listing listing = this.output.listing(false, "Number",
-				List.of("Number", "Deployed", "By", "Images", "Note", "Commit", "Changes"));
-		Instant now = this.parent.environment().clock().instant();
-		for (JsonNode deploy : deploys) {
-			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now),
-					TextFormat.person(deploy.path("by")), TextFormat.labels(deploy.path("images")), note(deploy),
-					text(deploy, "commit"), String.join("; ", changes(deploy)));
-		}
-		listing.print(this.parent.out());
-	}
-
-	private static String note(JsonNode deploy) {
-		return ((deploy.path("failed").asBoolean(false) ? "failed " : deploy.has("error") ? "incomplete " : "")
-				+ (deploy.has("lostImages") ? "image gone " : "")
-				+ (deploy.hasNonNull("rollbackTo") ? "rollback to " + text(deploy, "rollbackTo") : ""))
-			.strip();
-	}
-
-	private static List<String> changes(JsonNode deploy) {
-		return deploy.path("changes")
-			.propertyStream()
-			.map((change) -> change.getKey() + ": " + change.getValue().asString(""))
-			.toList();
-	}
-
-	private void show(JsonNode deploys, int number) {
-		JsonNode deploy = deploys.valueStream()
-			.filter((one) -> one.path("number").asInt(0) == number)
-			.findFirst()
-			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
-					"The cluster has no deploy " + number + " of this project: --list shows those that it has"));
-		Stream.of("Deploy " + number + " by " + TextFormat.person(deploy.path("by")) + " at " + text(deploy, "time")
-				+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + note(deploy).replaceFirst(".+", " ($0)"),
-				String.join("\n", changes(deploy)), text(deploy, "log"), text(deploy, "error"))
-			.filter((part) -> !part.isEmpty())
-			.forEach(this.parent.out()::printNow);
 	}
 
 }

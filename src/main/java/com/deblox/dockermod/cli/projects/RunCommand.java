@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
@@ -106,8 +107,7 @@ public final class RunCommand implements Callable<Integer> {
 		ProcessBuilder start = new ProcessBuilder(docker.toAbsolutePath().toString(), "start", "--attach",
 				"--interactive", "--detach-keys=" + DETACH_KEYS)
 			.inheritIO();
-		start.environment().clear();
-		start.environment().putAll(this.parent.environment().env());
+		ProcessText.setVariables(start, this.parent.environment().env());
 		// nothing is built, so there is no reason for a warning about the builder
 		start.environment().put("DOCKER_BUILDKIT", "0");
 		try {

@@ -148,7 +148,7 @@ public final class SecretCommand implements Runnable {
 
 	@Command(aliases = "ls", description = "Lists the secrets with the containers that use them, and never a value.")
 	int list(
-			@Option(names = { "-p", "--project-name" }, paramLabel = "PROJECT",
+			@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
 					description = "List only the secrets that this project can use") @Nullable String project,
 			@Mixin ListOptions output) {
 		Listing listing = output.listing(false, "Name",
@@ -196,7 +196,7 @@ public final class SecretCommand implements Runnable {
 	/** The options that say whose secret a name means. */
 	static final class Scope {
 
-		@Option(names = { "-p", "--project-name" }, paramLabel = "PROJECT",
+		@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
 				description = "The compose project (default: that of this folder)")
 		private String project = "";
 

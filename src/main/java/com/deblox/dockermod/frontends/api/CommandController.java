@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import com.deblox.dockermod.server.rest.ApiController;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 
@@ -25,6 +26,7 @@ class CommandController implements AutoCloseable {
 
 	private static final String UNIX = """
 			#!/bin/sh
+			case ${LC_CTYPE:-${LANG:-C}} in C | POSIX) export LC_CTYPE=C.UTF-8 ;; esac
 			exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" OPTIONS -jar "$0" "${@:---help}"
 			""";
 

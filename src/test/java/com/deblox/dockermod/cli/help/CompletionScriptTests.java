@@ -37,7 +37,7 @@ class CompletionScriptTests {
 
 	@Test
 	void completesCommandsAndOptions() throws Exception {
-		assertThat(complete("d")).containsExactly("deploy", "domains", "drain", "doctor", "download");
+		assertThat(complete("d")).containsExactly("deploy", "domains", "doctor", "download", "drain");
 		assertThat(complete("cluster ")).containsExactly("create", "join", "address", "restore", "invite", "leave");
 		assertThat(complete("help cluster j")).containsExactly("join");
 		assertThat(complete("drain --t")).containsExactly("--timeout", "--token-file");

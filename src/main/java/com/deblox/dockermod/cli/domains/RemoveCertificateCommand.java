@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.domains;
 
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -8,24 +8,22 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod ingress remove-certificate}: removes an added certificate once its
- * sites have others.
+ * {@code dockermod certificates remove}: removes an added certificate once its sites have
+ * others.
  */
 @Command(name = "remove-certificate",
 		description = "Gets other certificates for the sites of one that you have added, and then removes it. If an order fails, it stays.")
-final class RemoveCertificateCommand implements Callable<Integer> {
+public final class RemoveCertificateCommand implements Callable<Integer> {
 
-	@ParentCommand
-	@SuppressWarnings("NullAway.Init")
-	private IngressCommand ingress;
+	private final IngressCommand ingress;
 
 	@Parameters(paramLabel = "NAME", description = "The first name of the certificate")
 	private String name = "";
@@ -35,6 +33,10 @@ final class RemoveCertificateCommand implements Callable<Integer> {
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
+
+	public RemoveCertificateCommand(Invocation parent) {
+		this.ingress = new IngressCommand(parent);
+	}
 
 	@Override
 	public Integer call() throws InterruptedException {

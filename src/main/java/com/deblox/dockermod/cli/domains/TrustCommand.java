@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.domains;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.access;
+package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +12,7 @@ import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.connection.DockerFolder;
-import com.deblox.dockermod.cli.connection.LoginContext;
+import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -117,7 +116,7 @@ public record DockerLogins(CliEnvironment environment, Consumer<String> warn) {
 			throw new IOException("it is not in PATH");
 		}
 		ProcessBuilder builder = new ProcessBuilder(program.toString(), "get");
-		builder.environment().putAll(this.environment.env());
+		ProcessText.setVariables(builder, this.environment.env());
 		ProgramRun run = ProgramRun.of(builder, key, HELPER_TIME);
 		if (run.succeeded()) {
 			return CliJson.read(run.output());

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.domains;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,9 +42,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code dockermod ingress}: chooses the hosts that serve the domains, and adds
- * certificates and middlewares.
+ * middlewares.
  */
-@Command(name = "ingress", subcommands = { TrustCommand.class, RemoveCertificateCommand.class },
+@Command(name = "ingress", subcommands = TrustCommand.class,
 		description = "Lists the hosts that serve all domains at ports 80 and 443, and the certificates and middlewares that you have added. Only administrators may use it.")
 public final class IngressCommand implements Runnable {
 
@@ -71,8 +71,8 @@ public final class IngressCommand implements Runnable {
 	public IngressCommand() {
 	}
 
-	/** For another command that starts proxies. */
-	IngressCommand(Invocation parent) {
+	/** For another command that asks or changes the ingress. */
+	public IngressCommand(Invocation parent) {
 		this.parent = parent;
 	}
 
@@ -114,7 +114,7 @@ public final class IngressCommand implements Runnable {
 	}
 
 	/** Waits until they serve, and returns the exit status. */
-	int startProxies(List<String> nodes, @Nullable String email) throws InterruptedException {
+	public int startProxies(List<String> nodes, @Nullable String email) throws InterruptedException {
 		ObjectNode body = JsonNodeFactory.instance.objectNode().put("email", email);
 		nodes.forEach(body.putArray("nodes")::add);
 		ask("POST", DockerPath.of("cluster", "ingress", "hosts"), body);
@@ -207,24 +207,6 @@ public final class IngressCommand implements Runnable {
 		return ExitStatus.SUCCESS;
 	}
 
-	@Command(name = "add-certificate",
-			description = "Stores a certificate of your own on all nodes, encrypted. It replaces one with the same first name. The exit status is 4 if it lacks the certificates of its issuers.")
-	int addCertificate(
-			@Parameters(paramLabel = "CERTIFICATE",
-					description = "A PEM file with the certificate, followed by those of its issuers") Path certificate,
-			@Parameters(paramLabel = "KEY", description = "A PEM file with the private key") Path key,
-			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode()
-			.put("certificate", read(certificate))
-			.put("key", read(key));
-		if (dryRun) {
-			return preview("check and store " + certificate);
-		}
-		JsonNode stored = ask("POST", DockerPath.of("cluster", "ingress", "certificates"), body);
-		printCertificate(stored);
-		return stored.has("warning") ? ExitStatus.PARTIAL : ExitStatus.SUCCESS;
-	}
-
 	@Command(name = "add-middleware",
 			description = "Stores a middleware of Traefik on all nodes, encrypted, such as a password. It replaces one with the same name. A container uses it with the label dockermod.middlewares.")
 	int addMiddleware(@Parameters(paramLabel = "NAME", description = "The name for the label") String name, @Parameters(
@@ -288,7 +270,7 @@ public final class IngressCommand implements Runnable {
 		return ExitStatus.SUCCESS;
 	}
 
-	private void printCertificate(JsonNode certificate) {
+	void printCertificate(JsonNode certificate) {
 		this.parent.out()
 			.printNow("The cluster has your certificate for " + String.join(", ", CliJson.texts(certificate, "names"))
 					+ ", which is valid until " + CliJson.text(certificate, "expires") + ".");
@@ -297,7 +279,7 @@ public final class IngressCommand implements Runnable {
 		}
 	}
 
-	private static String read(Path file) {
+	static String read(Path file) {
 		try {
 			return Files.readString(file, StandardCharsets.ISO_8859_1);
 		}

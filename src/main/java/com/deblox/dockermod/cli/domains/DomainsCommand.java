@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.domains;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -24,13 +23,13 @@ import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod domains}: lists and grants the domains, and renews a certificate.
+ * {@code dockermod domains}: lists and grants the domains.
  */
 @Command(name = "domains",
 		description = "Lists each domain with its service, its ready replicas and its certificate, and says what is wrong. A container gets a domain with the label dockermod.domain.")
 public final class DomainsCommand implements Runnable {
 
-	private static final DockerPath PATH = DockerPath.of("cluster", "domains");
+	static final DockerPath PATH = DockerPath.of("cluster", "domains");
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -41,6 +40,14 @@ public final class DomainsCommand implements Runnable {
 
 	@Option(names = "--json", description = "Print the response of GET /cluster/domains")
 	private boolean json;
+
+	public DomainsCommand() {
+	}
+
+	/** For the commands of certificates. */
+	DomainsCommand(Invocation parent) {
+		this.parent = parent;
+	}
 
 	@Override
 	public void run() {
@@ -66,20 +73,6 @@ public final class DomainsCommand implements Runnable {
 		if (answer.path("hosts").isEmpty()) {
 			this.parent.err().printNow("No host serves domains: choose one with 'dockermod ingress add NODE'.");
 		}
-	}
-
-	@Command(
-			description = "Asks for a new certificate now, also during the pause after a failed order. Each order counts against the limits of the CA.")
-	int renew(@Parameters(paramLabel = "DOMAIN", description = "The domain, without a path") String domain,
-			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		boolean hasOwn = ask("GET", PATH, null).path("domains")
-			.valueStream()
-			.anyMatch((site) -> CliJson.text(site, "domain").equalsIgnoreCase(domain)
-					&& CliJson.text(site.path("certificate"), "source").equals("own"));
-		return change("POST", DockerPath.of("cluster", "domains", domain, "renew"), dryRun,
-				"The cluster " + (dryRun ? "would ask" : "asks") + " for a new certificate for " + domain + (hasOwn
-						? ". Visitors get the added certificate until 'dockermod ingress remove-certificate' removes it."
-						: ". 'dockermod domains' shows the result."));
 	}
 
 	@Command(
@@ -169,19 +162,7 @@ public final class DomainsCommand implements Runnable {
 		return ExitStatus.SUCCESS;
 	}
 
-	@Command(description = "Prints the certificate of the CA that signs private names, such as wiki.internal.")
-	int authority() {
-		String pem = ask("GET", DockerPath.of("cluster", "domains", "authority"), null).path("certificate")
-			.asString("");
-		if (pem.isEmpty()) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The cluster has no CA for private names yet: run 'dockermod ingress add NODE' first");
-		}
-		pem.lines().map(CliJson::printable).forEach(this.parent.out()::printNow);
-		return ExitStatus.SUCCESS;
-	}
-
-	private int change(String method, DockerPath path, boolean dryRun, String result) {
+	int change(String method, DockerPath path, boolean dryRun, String result) {
 		List<String> stopped = new ArrayList<>();
 		if (dryRun) {
 			new DryRun(this.parent).checkAdministration("change domains");
@@ -204,7 +185,7 @@ public final class DomainsCommand implements Runnable {
 			.toList();
 	}
 
-	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+	JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
 		return this.parent.node()
 			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "serves no domains: upgrade it first");
 	}

@@ -1,0 +1,165 @@
+package com.deblox.dockermod.cli.containers;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.LinePrinter;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.Table;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import static com.deblox.dockermod.cli.output.CliJson.text;
+
+/**
+ * Prints what a project has besides its containers.
+ *
+ * @param owner the owner of its containers, or an empty string
+ * @param missing gets the reason for each part that cannot be read
+ */
+record ProjectFacts(Invocation command, String name, String owner, Consumer<String> missing) {
+
+	private static final int MOST_PROBLEMS = 1000;
+
+	/** Returns an entry for each home of the project, if the user can deploy it. */
+	List<JsonNode> findListed(@Nullable String home) {
+		if (!this.owner.isEmpty() && text(read(DockerPath.of("cluster", "me")), "role").equals("admin")) {
+			// the same name would mean the administrators' project
+			return List.of();
+		}
+		return read(DockerPath.of("cluster", "projects").with("all", 1)).path("projects")
+			.valueStream()
+			.filter((one) -> text(one, "name").equals(this.name)
+					&& (home == null || home.equals(text(one, "dockerInstance"))))
+			.toList();
+	}
+
+	void printHome(JsonNode listed) {
+		LinePrinter out = this.command.out();
+		String home = text(listed, "dockerInstance");
+		out.print("Home:    " + home);
+		JsonNode deploys = read(
+				DockerPath.of("cluster", "projects", this.name, "deploys").with("node", home).with("all", true))
+			.path("deploys");
+		deploys.valueStream()
+			.filter((one) -> !one.path("failed").asBoolean(false))
+			.findFirst()
+			.ifPresent((one) -> out.print("Deploy:  " + describe(one)));
+		if (deploys.path(0).has("error")) {
+			out.print("Failed:  " + describe(deploys.path(0)) + ". 'dockermod history "
+					+ text(deploys.path(0), "number") + "' says why");
+		}
+		out.print("Backup:  " + outcome(listed.path("backup"), "completed"));
+		if (listed.at("/backup/restore").isObject()) {
+			out.print("Restore: " + outcome(listed.at("/backup/restore"), "worked")
+					+ (listed.at("/backup/restore/untried").isString() ? " (not all tried)" : ""));
+		}
+	}
+
+	private String describe(JsonNode deploy) {
+		return text(deploy, "number") + ", " + ago(deploy.path("time")) + " by " + TextFormat.person(deploy.path("by"))
+				+ text(deploy, "commit").replaceFirst(".+", ", commit $0");
+	}
+
+	private String outcome(JsonNode attempt, String success) {
+		return (attempt.hasNonNull(success) ? ago(attempt.path(success)) : "none") + (attempt.hasNonNull("failed")
+				? ". The last one failed " + ago(attempt.path("failed")) + ": " + text(attempt, "error") : "");
+	}
+
+	void printDomains() {
+		JsonNode answer = read(DockerPath.of("cluster", "domains"));
+		List<JsonNode> sites = answer.path("domains")
+			.valueStream()
+			.filter((site) -> text(site, "owner").equals(this.owner)
+					&& CliJson.texts(site, "services").stream().anyMatch((one) -> one.startsWith(this.name + "/")))
+			.toList();
+		if (sites.isEmpty()) {
+			return;
+		}
+		JsonNode traffic = read(DockerPath.of("cluster", "domains", "traffic"));
+		CliJson.texts(traffic, "missing").forEach(this.missing);
+		print(sites.stream().map((site) -> {
+			String address = text(site, "domain") + text(site, "path");
+			JsonNode hour = traffic.path("sites").path(address);
+			return List.of(address, text(site, "ready") + "/" + text(site, "replicas"),
+					site.hasNonNull("certificate") ? "until " + text(site.path("certificate"), "expires") : "pending",
+					hour.isObject() ? text(hour, "requests") + " requests, " + text(hour, "errors") + " failed"
+							: Listing.NONE);
+		}), "DOMAIN", "READY", "CERTIFICATE", "LAST HOUR");
+		if (answer.path("hosts").isEmpty()) {
+			this.command.out().printNow("No host serves domains: choose one with 'dockermod ingress add NODE'.");
+		}
+	}
+
+	void printVolumes() {
+		ObjectNode filters = JsonNodeFactory.instance.objectNode();
+		filters.putArray("label").add(Labels.PROJECT + "=" + this.name);
+		print(read(DockerPath.of("volumes").with("filters", filters)).path("Volumes")
+			.valueStream()
+			.filter((one) -> text(one.path("Labels"), Caller.OWNER).equals(this.owner)
+					&& !text(one, "Name").endsWith("_dockermod-files"))
+			.map((one) -> List.of(text(one, "Name"), String.join(", ", CliJson.texts(one, "Nodes")))), "VOLUME",
+				"NODE");
+	}
+
+	void printSecrets() {
+		print(read(DockerPath.of("cluster", "secrets").with("project", this.name)).path("secrets")
+			.valueStream()
+			.filter((one) -> text(one, "project").equals(this.name) && text(one, "owner").equals(this.owner))
+			.map((one) -> List.of(text(one, "name"), ago(one.path("changed")),
+					String.join(", ", CliJson.texts(one, "outdated")))),
+				"SECRET", "CHANGED", "OLD VALUE IN");
+	}
+
+	void printProblems(List<JsonNode> containers) {
+		Set<String> references = containers.stream().map(IndexedContainers::reference).collect(Collectors.toSet());
+		print(read(DockerPath.of("cluster", "problems").with("limit", MOST_PROBLEMS)).path("problems")
+			.valueStream()
+			.filter((one) -> references.contains(IndexedContainers.reference(one)) || (!one.has("containerId")
+					&& text(one, "project").equals(this.name) && text(one, "owner").equals(this.owner)))
+			.map((one) -> List.of(text(one, "kind"), text(one, "name"), ago(one.path("since")), text(one, "reason"))),
+				"PROBLEM", "NAME", "SINCE", "REASON");
+	}
+
+	/** Prints a table, unless it is empty. */
+	private void print(Stream<List<String>> rows, String... headings) {
+		List<List<String>> all = rows.toList();
+		if (!all.isEmpty()) {
+			Table table = new Table(headings);
+			all.forEach((row) -> table.row(row.toArray(String[]::new)));
+			this.command.out().print("");
+			table.print(this.command.out());
+		}
+	}
+
+	/** A part is not missing if the role may not read it, or an older node has none. */
+	private JsonNode read(DockerPath path) {
+		try {
+			return this.command.node().get(path);
+		}
+		catch (CommandException ex) {
+			if (!ex.isAboutRights() && !this.command.node().lacksRoute("GET", path, ex)) {
+				this.missing.accept(ex.getMessage());
+			}
+			return MissingNode.getInstance();
+		}
+	}
+
+	private String ago(JsonNode time) {
+		return TextFormat.ago(time, this.command.environment().clock().instant());
+	}
+
+}

@@ -1,0 +1,88 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DockerLogins;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code dockermod restart}: gives services new replicas of the deployed version. */
+@Command(name = "restart",
+		description = "Replaces the replicas of services as a deploy would, with the deployed files and images, and today's secrets. If a new replica fails, the old ones come back.",
+		exitCodeList = { "0:success", "1:nothing has changed, or all is back as it was", "2:wrong usage",
+				"3:no node answered, or its response broke off",
+				"4:the project is neither as it was nor as it should be: standard error says why" },
+		footer = { "",
+				"Unlike 'docker compose restart', it creates new containers, so only the data in volumes and mounted folders stays. It runs no job, such as a migration. Ctrl-C leaves the restart running." })
+public final class RestartCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private Invocation parent;
+
+	@Parameters(arity = "0..*", paramLabel = "SERVICE",
+			description = "The services (default: all, including databases)")
+	private List<String> services = new ArrayList<>();
+
+	@Mixin
+	private ProjectOption project = new ProjectOption();
+
+	@Option(names = "--on", paramLabel = "NODE",
+			description = "The home of the project, if several nodes have the name")
+	private @Nullable String node;
+
+	@Option(names = "--force", description = "Go on in spite of objections")
+	private boolean force;
+
+	@Mixin
+	private TurnOption turn = new TurnOption();
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		ProjectRun run = new ProjectRun(this.parent, this.project.resolve(this.parent.environment()));
+		return this.dryRun ? restart(run) : this.turn.during(run, this.node, false, this::restart);
+	}
+
+	private int restart(ProjectRun run) {
+		List<String> images = run.deploys(this.node)
+			.at("/0/images")
+			.valueStream()
+			.map((image) -> image.asString(""))
+			.toList();
+		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
+		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(images));
+		this.services.forEach(request.putArray("services")::add);
+		JsonNode preview = this.parent.node()
+			.exchangeIfKnown("POST",
+					DockerPath.of("cluster", "projects", run.name(), "restart", "preview").with("node", this.node),
+					request, DryRun.TIME, "cannot restart a service: upgrade it first");
+		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
+		if (this.dryRun) {
+			run.printPlan(preview);
+			run.printWarnings(preview);
+		}
+		else {
+			run.follow("restart", CliJson.text(preview, "dockerInstance"), request);
+			this.parent.out().printNow("The restart in the project " + run.name() + " is complete.");
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+}

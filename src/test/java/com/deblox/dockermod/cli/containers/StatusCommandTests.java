@@ -1,0 +1,78 @@
+package com.deblox.dockermod.cli.containers;
+
+import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.cli.FakeNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class StatusCommandTests {
+
+	private static final String CONTAINERS = """
+			{"total": 2, "nodes": [{"dockerInstance": "b", "state": "lost"}], "containers": [
+			{"name": "shop-web-1", "containerId": "c1", "dockerInstance": "a", "state": "running", "health": "unhealthy"},
+			{"name": "shop-web-2", "containerId": "c2", "dockerInstance": "b", "state": "running"}]}""";
+
+	private final FakeNode node = new FakeNode().json("/cluster/containers", CONTAINERS)
+		.json("/containers/json", "[]")
+		.json("/cluster/me", "{\"role\": \"admin\"}")
+		.json("/cluster/stats", "{\"containerId\": \"c1\", \"dockerInstance\": \"a\", \"cpu\": 12.3, \"memory\": 1}")
+		.json("/cluster/projects", "{\"projects\": [{\"name\": \"shop\", \"dockerInstance\": \"a\"}]}")
+		.json("/cluster/projects/shop/deploys",
+				"""
+						{"deploys": [{"number": 3, "failed": true, "error": "no"}, {"number": 2, "by": "ann", "commit": "abc"}]}""")
+		.json("/cluster/domains",
+				"""
+						{"domains": [{"domain": "shop.test", "services": ["shop/web"]}, {"domain": "other.test", "services": ["shop2/web"]}]}""")
+		.json("/cluster/domains/traffic", "{\"sites\": {\"shop.test\": {\"requests\": 9, \"errors\": 1}}}")
+		.json("/volumes", "{\"Volumes\": [{\"Name\": \"shop_data\"}]}")
+		.error("/cluster/secrets", 403, "{\"error\": \"Not for you\"}")
+		.json("/cluster/problems",
+				"""
+						{"problems": [{"containerId": "c1", "dockerInstance": "a", "reason": "Its check fails"}, {"project": "wiki", "reason": "other"}]}""");
+
+	@AfterEach
+	void close() {
+		this.node.close();
+	}
+
+	@Test
+	void statusShowsOnlyThePartsOfItsProject() {
+		CommandResult result = CommandResult.at(this.node, "status", "-p", "shop");
+		assertThat(result.out())
+			.containsSubsequence("Deploy:  2", "by ann, commit abc", "Failed:  3", "Backup:  none",
+					"running (unhealthy)", "12%", "host lost", "shop.test", "9 requests, 1 failed", "shop_data",
+					"Its check fails")
+			.doesNotContain("other");
+		assertThat(result.status()).isZero();
+		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
+	}
+
+	@Test
+	void statusWhenPartFailsShowsTheRestAndSaysSo() {
+		this.node.error("/volumes", 503, "{\"error\": \"No daemon answers\"}");
+		CommandResult result = CommandResult.at(this.node, "status", "-p", "shop");
+		assertThat(result.out()).contains("Its check fails");
+		assertThat(result.err()).contains("incomplete: No daemon answers");
+		assertThat(result.status()).isEqualTo(4);
+	}
+
+	@Test
+	void statusWhenOwnersShareTheNameKeepsThemApart() {
+		this.node.json("/cluster/containers", CONTAINERS.replace("\"c2\"", "\"c2\", \"owner\": \"bob\""));
+		assertThat(CommandResult.at(this.node, "status", "-p", "shop").err()).contains("--owner - or --owner bob");
+		assertThat(CommandResult.at(this.node, "status", "-p", "shop", "--owner", "bob").out())
+			.contains("shop of bob", "shop-web-2")
+			.doesNotContain("shop-web-1", "Deploy", "shop.test", "shop_data");
+	}
+
+	@Test
+	void statusWhenProjectIsUnknownFails() {
+		this.node.json("/cluster/containers", "{\"containers\": []}");
+		CommandResult result = CommandResult.at(this.node, "status", "-p", "wiki");
+		assertThat(result.err()).startsWith("No such project: wiki");
+		assertThat(result.status()).isEqualTo(1);
+	}
+
+}
