@@ -166,8 +166,8 @@ export class Project {
     await this.refresh();
   }
 
-  async remove(onaccepted: () => void): Promise<void> {
-    await this.start('removal', this.path('down'), undefined, onaccepted);
+  async remove(onaccepted: () => void, purge?: { volumes: string; digest: string }): Promise<void> {
+    await this.start('removal', this.path(purge ? 'purge' : 'down', purge), undefined, onaccepted);
   }
 
   /** Shows the last run, which may still go on: after a reload, through another node, or one of somebody else. */

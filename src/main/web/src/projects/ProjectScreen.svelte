@@ -176,7 +176,7 @@
 </div>
 
 {#if dialog === 'remove'}
-  <RemoveDialog {project} hasFiles={found?.stored !== undefined} onstarted={started} onclose={() => (dialog = undefined)} />
+  <RemoveDialog {project} onstarted={started} onclose={() => (dialog = undefined)} />
 {:else if dialog === 'backup'}
   {#await import('../backups/BackupDialog.svelte') then { default: BackupDialog }}
     <BackupDialog kind="project" {name} from={found?.host} {owner} onclose={() => ((dialog = undefined), projects.load())} />

@@ -67,3 +67,9 @@ export interface Secret {
   usedBy?: string[];
   outdated?: string[];
 }
+
+/** What the purge of a project would remove, and why it keeps the rest. */
+export interface Purge {
+  digest: string;
+  items: { kind: string; name: string; node: string; stays?: string }[];
+}

@@ -138,6 +138,7 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await other.getByRole('button', { name: 'More actions' }).click();
   await other.getByRole('button', { name: 'Remove …' }).click();
   await other.getByLabel('Also delete the files').check();
+  await other.getByRole('list', { name: 'Deleted for good' }).getByText('blog-web-2').waitFor();
   await other.getByRole('button', { name: 'Remove', exact: true }).click();
   await other.waitForURL('**/ui/projects');
   assert.equal(await engine('node2', 'ps', '-aq', '--filter', 'name=blog-'), '');

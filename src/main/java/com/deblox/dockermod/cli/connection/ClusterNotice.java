@@ -79,7 +79,8 @@ public record ClusterNotice(Invocation command) {
 		return isCertain ? null : "may be another cluster";
 	}
 
-	private boolean confirms(String question) {
+	/** Asks at the terminal, and returns whether the answer is yes. */
+	public boolean confirms(String question) {
 		CliEnvironment environment = this.command.environment();
 		try {
 			environment.err().write(question.getBytes(StandardCharsets.UTF_8));

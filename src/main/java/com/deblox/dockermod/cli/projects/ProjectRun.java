@@ -93,7 +93,11 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 
 	/** Starts a run, and prints its plan and its output until it ends. */
 	void follow(String verb, String home, @Nullable Integer to, JsonNode body) {
-		try (BufferedReader lines = open(path(verb, home).with("to", to).with("turn", this.turn), body)) {
+		follow(path(verb, home).with("to", to).with("turn", this.turn), home, body);
+	}
+
+	void follow(DockerPath path, String home, JsonNode body) {
+		try (BufferedReader lines = open(path, body)) {
 			printUntil("done", lines, home);
 		}
 		catch (IOException | JacksonException ex) {

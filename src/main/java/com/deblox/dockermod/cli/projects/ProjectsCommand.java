@@ -31,7 +31,8 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 /**
  * {@code dockermod projects}: lists, applies and removes compose projects.
  */
-@Command(name = "projects", synopsisSubcommandLabel = "[COMMAND]", subcommands = ProjectApplyCommand.class,
+@Command(name = "projects", synopsisSubcommandLabel = "[COMMAND]",
+		subcommands = { ProjectApplyCommand.class, PurgeCommand.class },
 		description = "Lists and removes compose projects. Without a command, it lists them.")
 public final class ProjectsCommand implements Callable<Integer> {
 
@@ -86,7 +87,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 
 	@Command(aliases = { "rm", "down" },
 			description = "Removes the containers and networks of a project, as 'docker compose down' does. Its volumes "
-					+ "and its files stay.")
+					+ "and its files stay. 'projects purge' removes it wholly.")
 	int remove(
 			@Parameters(
 					arity = "0..1", paramLabel = "PROJECT", description = "The same as -p") @Nullable String argument,

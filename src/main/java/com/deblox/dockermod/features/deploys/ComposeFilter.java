@@ -86,6 +86,10 @@ public final class ComposeFilter implements EngineFilter {
 				lines(context, () -> services.sequence().start(callOf(verb, project, request)));
 			case PREVIEW_DOWN -> json(projects.previewDown(project, context));
 			case DOWN -> lines(context, () -> projects.down(project, context));
+			case PREVIEW_PURGE ->
+				json(services.purge().preview(project, PurgeSequence.Request.of(request.path()), context));
+			case PURGE -> lines(context,
+					() -> services.purge().start(project, PurgeSequence.Request.of(request.path()), context));
 			case PROGRESS -> lines(context, () -> projects.progress(project));
 			case ONE_OFF -> services.oneOffs()
 				.open(String.valueOf(request.path().parameter("replica")),
@@ -127,8 +131,8 @@ public final class ComposeFilter implements EngineFilter {
 	}
 
 	/** The beans that the filter resolves lazily. */
-	record Services(LocalProjects projects, CallReader reader, DeployChecks checks, DeploySequence sequence,
-			OneOffContainers oneOffs) {
+	record Services(LocalProjects projects, PurgeSequence purge, CallReader reader, DeployChecks checks,
+			DeploySequence sequence, OneOffContainers oneOffs) {
 
 	}
 

@@ -28,6 +28,7 @@ import com.deblox.dockermod.features.deploys.journal.JournalEntries;
 import com.deblox.dockermod.features.deploys.plan.DeployAdmission;
 import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
 import com.deblox.dockermod.features.deploys.plan.NetworkChanges;
+import com.deblox.dockermod.features.deploys.purge.PurgePlanner;
 import com.deblox.dockermod.features.deploys.request.CallReader;
 import com.deblox.dockermod.features.deploys.request.DeployRequests;
 import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
@@ -36,6 +37,7 @@ import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.server.security.RoleRights;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -51,7 +53,8 @@ import org.springframework.context.annotation.Import;
 		DeployTurns.class, DeployDispatch.class, DeployPreparation.class, DeploySequence.class, RestoreSequence.class,
 		ServicePlacement.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
 		LostInputs.class, FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class,
-		DeployAdmission.class, NetworkChanges.class, ComposeFilter.Services.class })
+		DeployAdmission.class, NetworkChanges.class, PurgePlanner.class, PurgeSequence.class,
+		ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.features.compose.ComposeCalls;
@@ -46,19 +50,39 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 
 	/** Returns the hooks of each service, from the files that have last run. */
 	Map<String, Hooks> hooks(ProjectId project, RequestContext context) throws IOException, InterruptedException {
-		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
-		ProjectLayout layout = this.files.layout(project, existing);
+		Map<String, Hooks> hooks = new TreeMap<>();
+		readLast(project, ProjectHooks::mayHaveHooks, context).ifPresent((model) -> model.services()
+			.forEach((name, service) -> hooks.put(name,
+					ProjectHooks.of(JsonMapper.shared().readTree(model.secrets().reveal(service))))));
+		return hooks;
+	}
+
+	/** Returns the volumes that the files which have last run call external. */
+	Set<String> findExternalVolumes(ProjectId project, RequestContext context) {
+		try {
+			return ComposeRuns
+				.unchecked(() -> readLast(project,
+						(texts) -> texts.values().stream().anyMatch((text) -> text.contains("external")), context))
+				.stream()
+				.flatMap(ComposeModel::volumes)
+				.filter((volume) -> !volume.isCreatedByCompose())
+				.map(ComposeVolume::name)
+				.collect(Collectors.toSet());
+		}
+		catch (EngineException ex) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"The files of " + project.name() + " do not tell which volumes are external (" + ex.getMessage()
+							+ "): fix them, or purge the project without its volumes");
+		}
+	}
+
+	private Optional<ComposeModel> readLast(ProjectId project, Predicate<Map<String, String>> isNeeded,
+			RequestContext context) throws IOException, InterruptedException {
+		ProjectLayout layout = this.files.layout(project, this.containers.list(project, context));
 		OpenedProject opened = this.files.open(project, layout, List.of(), context);
 		Map<String, String> texts = opened.previous().isEmpty() ? opened.files() : opened.previous();
-		Map<String, Hooks> hooks = new TreeMap<>();
-		if (ProjectHooks.mayHaveHooks(texts)) {
-			ComposeModel model = this.checks.read(project, opened.onHost() ? layout : layout.withoutFiles(), texts,
-					context);
-			model.services()
-				.forEach((name, service) -> hooks.put(name,
-						ProjectHooks.of(JsonMapper.shared().readTree(model.secrets().reveal(service)))));
-		}
-		return hooks;
+		return !isNeeded.test(texts) ? Optional.empty() : Optional
+			.of(this.checks.read(project, opened.onHost() ? layout : layout.withoutFiles(), texts, context));
 	}
 
 	/**
@@ -71,7 +95,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		try (ComposeRuns.Slot slot = this.runs.reserve(project, context,
 				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context))) {
 			slot.start(() -> {
-				remove(project, context, slot.output());
+				remove(project, UnaryOperator.identity(), context, slot.output());
 				forgetUnfinished(project);
 			});
 			this.history.closeFailures(project);
@@ -83,7 +107,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 * No rollback may bring back the containers of a host that returns later, but a
 	 * restore still owes the former data.
 	 */
-	private void forgetUnfinished(ProjectId project) {
+	void forgetUnfinished(ProjectId project) {
 		this.history.unfinished(project)
 			.stream()
 			.filter((left) -> Objects.requireNonNull(left.journal()).data() == null)
@@ -116,10 +140,10 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 * Removes the containers, the networks and the mounted files, under the caller's
 	 * hold.
 	 */
-	void remove(ProjectId project, RequestContext context, RunOutput progress) {
+	void remove(ProjectId project, UnaryOperator<Engine> filter, RequestContext context, RunOutput progress) {
 		this.compose
 			.call(new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
-					Map.of(), ""), context.caller(), UnaryOperator.identity(), progress::print);
+					Map.of(), ""), context.caller(), filter, progress::print);
 		this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
 		this.files.unmount(project);
 	}

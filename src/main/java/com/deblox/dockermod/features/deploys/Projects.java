@@ -26,6 +26,7 @@ import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.Deployed;
+import com.deblox.dockermod.features.deploys.purge.PurgePlanner;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
@@ -246,6 +247,30 @@ public final class Projects implements Secrets.Deployments {
 	EngineResponse previewDown(Target target) {
 		return this.dispatch.toHome(locate(target), ComposeVerb.PREVIEW_DOWN.path(), target.context(),
 				"has no preview of a removal");
+	}
+
+	/**
+	 * Sends a purge or its preview to the home of a project. This node stands in for one
+	 * that the cluster no longer knows.
+	 */
+	EngineResponse purge(Target target, ComposeVerb verb, PurgeSequence.Request request) {
+		ProjectId found = find(target);
+		boolean isPlaced = target.node() != null || this.store.find(found) != null
+				|| !this.places.homes(found.name(), target.context().caller()).isEmpty();
+		// a first deploy that has failed can leave only its history
+		ProjectId project = isPlaced ? found
+				: this.history.withFailed()
+					.map(Deploy::project)
+					.filter((one) -> one.name().equals(found.name()) && one.owner().equals(found.owner()))
+					.findFirst()
+					.orElse(found);
+		NodeName home = (target.node() == null && this.dispatch.isHomeGone(project)) ? this.cluster.self()
+				: this.cluster.node(project.node()).name();
+		if (!this.places.isUp(home)) {
+			throw PurgePlanner.unavailable(home, project);
+		}
+		return this.dispatch.toHome(new ProjectId(project.name(), project.owner(), home.value()),
+				request.addTo(verb.path()), target.context(), "cannot purge a project");
 	}
 
 	/**

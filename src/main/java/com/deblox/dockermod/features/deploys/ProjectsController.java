@@ -151,6 +151,24 @@ class ProjectsController {
 		write(this.projects.previewDown(target(name, node, request)), response);
 	}
 
+	@PostMapping("/cluster/projects/{name}/purge")
+	void purge(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(defaultValue = "false") boolean volumes,
+			@RequestParam(required = false) @Nullable String digest, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		StreamedResponse.send(request, response, this.projects.purge(target(name, node, request), ComposeVerb.PURGE,
+				new PurgeSequence.Request(volumes, digest)));
+	}
+
+	@PostMapping("/cluster/projects/{name}/purge/preview")
+	void previewPurge(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(defaultValue = "false") boolean volumes, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.purge(target(name, node, request), ComposeVerb.PREVIEW_PURGE,
+				new PurgeSequence.Request(volumes, null)), response);
+	}
+
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {

@@ -7,18 +7,19 @@
  * file is overwritten.
  * <p>
  * Each folder uses only those before it: extensions, runs, history, containers, request,
- * plan, files, checks, journal, rollout, settlement. This package joins them, and holds
- * the project meanwhile. {@code Projects} sends a request to the node that does the work,
- * whose {@code ComposeFilter} takes it.
+ * plan, files, checks, journal, rollout, settlement, purge. This package joins them, and
+ * holds the project meanwhile. {@code Projects} sends a request to the node that does the
+ * work, whose {@code ComposeFilter} takes it.
  */
 @ApplicationModule(id = "deploys",
 		allowedDependencies = { "bytes", "capacity", "client", "compose", "engine", "formats", "index", "labels",
 				"linux", "membership", "networks", "observability", "projectfiles", "projects", "provisioning",
 				"recreation", "replication", "rest", "rights", "routing", "security", "tasks", "traffic", "updates",
 				"web", "holds", "limits", "docker", "helpers", "snapshots", "secrets", "problems", "placement",
-				"images", "discovery" })
+				"images", "discovery", "logs" })
 @NullMarked
 package com.deblox.dockermod.features.deploys;
 
 import org.jspecify.annotations.NullMarked;
+
 import org.springframework.modulith.ApplicationModule;

@@ -214,6 +214,12 @@ public final class ProjectFiles {
 		}
 	}
 
+	public boolean hasFolder(String path, RequestContext context) {
+		try (HostFolders.Folder folder = this.folders.open(path, context)) {
+			return folder != null;
+		}
+	}
+
 	/** Returns those of some names that are files in the folder on the host. */
 	public Set<String> findOnHost(ProjectLayout layout, Set<String> names, RequestContext context) {
 		if (!context.caller().isAdmin()) {

@@ -142,7 +142,7 @@ public final class SecretStore {
 		set(new SecretName(secret.name().owner(), project, secret.name().name()), secret.bytes(), Map.of(), caller);
 	}
 
-	/** Removes the secrets of a project that was only a copy. */
+	/** Removes the secrets of a project whose containers are gone. */
 	public void removeAll(String owner, String project) {
 		versions().filter((secret) -> secret.name().owner().equals(owner) && secret.name().project().equals(project))
 			.toList()

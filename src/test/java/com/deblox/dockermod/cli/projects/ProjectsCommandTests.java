@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.deblox.dockermod.cli.CommandResult;
@@ -13,6 +14,8 @@ import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,6 +102,24 @@ class ProjectsCommandTests {
 		assertThat(run("rm shop")).isEqualTo(new CommandResult(1, "", "It hangs\n"));
 		this.node.json(PATH + "down", "{\"line\": \"Stopping\"}");
 		assertThat(run("remove shop").status()).isEqualTo(ExitStatus.NO_NODE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "y, true, --volumes, 0, 1", "'', true, --volumes, 1, 0", "y, false, --volumes, 1, 0",
+			"'', false, --yes, 0, 1", "y, true, --dry-run, 0, 0" })
+	void purgeListsFirstAndRemovesOnlyWhatIsConfirmed(String answer, boolean terminal, String option, int status,
+			int purges) {
+		this.node.json(PATH + "purge/preview",
+				"""
+						{"dockerInstance": "node2", "digest": "d1", "items": [{"kind": "volume", "name": "data", "node": "node2"}]}""")
+			.json(PATH + "purge", "{\"done\": true}");
+		CommandResult result = CommandResult.withInput(answer, Map.of("DOCKERMOD_NODE", this.node.url()), terminal,
+				"projects", "purge", "shop", option);
+		assertThat(result.status()).as(result.err()).isEqualTo(status);
+		assertThat(result.out()).containsPattern("remove +volume +data on node2");
+		assertThat(this.node.requests).filteredOn((request) -> request.contains("purge?"))
+			.hasSize(purges)
+			.allMatch((request) -> request.endsWith("node=node2&volumes=" + option.equals("--volumes") + "&digest=d1"));
 	}
 
 }

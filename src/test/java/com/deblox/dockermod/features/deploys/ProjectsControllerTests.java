@@ -15,9 +15,9 @@ class ProjectsControllerTests extends ServedApi {
 
 	@ParameterizedTest
 	@CsvSource({ "GET, ''", "GET, /shop/files", "DELETE, /shop/files", "POST, /shop/check", "POST, /shop/up",
-			"POST, /shop/down", "POST, /shop/down/preview", "GET, /shop/progress", "POST, /shop/deploy",
-			"POST, /shop/deploy/preview", "POST, /shop/rollback", "POST, /shop/rollback/preview", "GET, /shop/deploys",
-			"POST, /shop/run" })
+			"POST, /shop/purge", "POST, /shop/purge/preview", "POST, /shop/down", "POST, /shop/down/preview",
+			"GET, /shop/progress", "POST, /shop/deploy", "POST, /shop/deploy/preview", "POST, /shop/rollback",
+			"POST, /shop/rollback/preview", "GET, /shop/deploys", "POST, /shop/run" })
 	void requestWhenFromViewerIsRefused(String method, String path) {
 		assertThat(as("viewer/vera/", method, "/cluster/projects" + path).statusCode()).isEqualTo(403);
 	}
@@ -34,6 +34,8 @@ class ProjectsControllerTests extends ServedApi {
 		this.node.engine.answers(404, "{\"message\": \"page not found\"}");
 		assertThat(post("/cluster/projects/shop/check", "{}").body()).contains("upgrade node1 first");
 		assertThat(post("/cluster/projects/shop/down/preview").body()).contains("has no preview of a removal");
+		assertThat(post("/cluster/projects/shop/purge").body()).contains("cannot purge a project",
+				"upgrade node1 first");
 		assertThat(post("/cluster/projects/shop/deploy/preview", "{}").body()).contains("cannot deploy a project");
 	}
 

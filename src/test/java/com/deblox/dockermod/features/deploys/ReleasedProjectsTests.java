@@ -38,7 +38,7 @@ class ReleasedProjectsTests {
 	void downKeepsItsPath() throws Exception {
 		LocalProjects projects = mock(Answers.RETURNS_MOCKS);
 		new ComposeFilter(new NodeName("node1"), mock(),
-				() -> new ComposeFilter.Services(projects, mock(), mock(), mock(), mock()))
+				() -> new ComposeFilter.Services(projects, mock(), mock(), mock(), mock(), mock()))
 			.execute(Requests.request("POST", DockerPath.parse("/host/compose/down?project=shop")),
 					new FakeEngine("node1"))
 			.close();

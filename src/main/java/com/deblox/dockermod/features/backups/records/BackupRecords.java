@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Remembers on all nodes how the last backup of each subject has ended, and finds the
  * backups that are missing. Thread-safe.
  */
-public final class BackupRecords implements LastBackups, ProblemSource {
+public final class BackupRecords implements LastBackups, ProjectRecords, ProblemSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(BackupRecords.class);
 
@@ -160,6 +161,19 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 					+ ": 'dockermod backup --all --dry-run -o .' names those that it misses");
 		}
 		named.forEach((last) -> this.map.put(last.on(null)));
+	}
+
+	/** No backup misses a purged project, even if its host is lost. */
+	@Override
+	public synchronized void purge(ProjectId project) {
+		this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> last.daemon() != null && last.subject().name().equals(project.name())
+					&& last.subject().owner().equals(project.owner()))
+			.toList()
+			.forEach((last) -> this.map.put(last.on(null)));
 	}
 
 	private Stream<BackupRecord> lost() {

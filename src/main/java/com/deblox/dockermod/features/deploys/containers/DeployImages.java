@@ -23,7 +23,9 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.images.ImageContent;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -135,6 +137,47 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 			.toList();
 	}
 
+	/**
+	 * Describes an image that a client has just built. A user could name any image, so
+	 * only a private one counts for a user.
+	 */
+	public Stream<Deploy.Image> describeBuilt(String name, RequestContext context) {
+		return Stream.ofNullable(this.names.find(name, context.caller()))
+			.filter((full) -> context.caller().isAdmin() || ImageReference.isPrivate(full))
+			.flatMap((full) -> asBuilt(full, find(full, RequestContext.ofNode())));
+	}
+
+	/**
+	 * Finds the images of a deploy that compose has built for its project, also before a
+	 * deploy with {@code --no-build}.
+	 */
+	Stream<Deploy.Image> findBuilt(Deploy deploy) {
+		return deploy.images()
+			.values()
+			.stream()
+			.distinct()
+			.flatMap((image) -> keptTags(image)
+				.filter((kept) -> deploy.project().owner().isEmpty() || ImageReference.isPrivate(kept))
+				.map((kept) -> find(kept, RequestContext.ofNode()))
+				.filter((found) -> found.label(Labels.PROJECT).equals(deploy.project().name()))
+				.flatMap((found) -> asBuilt(fullName(image), found)));
+	}
+
+	private static Stream<Deploy.Image> asBuilt(String name, ImageDetails image) {
+		return image.isMissing() ? Stream.empty() : Stream
+			.of(new Deploy.Image(ImageReference.asListed(name), image.id(), List.of(), ImageContent.of(image.json())));
+	}
+
+	/** Returns the name of an image as daemons list it, which for a user is longer. */
+	static String fullName(Deploy.Image image) {
+		String listed = ImageReference.asListed(image.name());
+		return keptTags(image)
+			.map((kept) -> ImageReference
+				.asListed(ImageReference.parse(kept).name() + ":" + ImageReference.parse(listed).tag()))
+			.findFirst()
+			.orElse(listed);
+	}
+
 	/** Removes the second tags of some deploys, unless other deploys need them. */
 	void release(List<Deploy> deploys, Stream<Deploy> others) {
 		Set<String> needed = keptTags(others).collect(Collectors.toSet());
@@ -144,9 +187,12 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 
 	private static Stream<String> keptTags(Stream<Deploy> deploys) {
 		return deploys.flatMap((deploy) -> deploy.images().values().stream())
-			.flatMap((image) -> image.references().stream())
-			.filter((reference) -> reference.contains(":" + KEPT))
+			.flatMap(DeployImages::keptTags)
 			.distinct();
+	}
+
+	static Stream<String> keptTags(Deploy.Image image) {
+		return image.references().stream().filter((reference) -> reference.contains(":" + KEPT));
 	}
 
 	/**

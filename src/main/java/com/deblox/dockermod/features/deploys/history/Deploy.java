@@ -180,8 +180,14 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 * @param name its name in the files
 	 * @param references the names under which a rollback finds it if that tag points to
 	 * another image by then
+	 * @param content identifies a built image in both image stores, also without a tag
 	 */
-	public record Image(String name, String id, List<String> references) {
+	public record Image(String name, String id, List<String> references,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String content) {
+
+		public Image(String name, String id, List<String> references) {
+			this(name, id, references, null);
+		}
 
 		/** Returns its id, and the names that never mean another image. */
 		public Stream<String> exactNames() {

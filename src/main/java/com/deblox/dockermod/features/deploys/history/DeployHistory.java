@@ -126,7 +126,8 @@ public final class DeployHistory {
 	}
 
 	/**
-	 * Returns the images that the deploys of a project have pulled, and not removed yet.
+	 * Returns the images that the deploys of a project have pulled or built, and not
+	 * removed yet.
 	 */
 	public List<Deploy.Image> pulled(ProjectId project) {
 		return ended(project).stream()

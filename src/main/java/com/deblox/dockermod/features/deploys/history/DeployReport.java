@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param newImages the ids of the images that it has given to running services
  * @param services the services after it
  * @param logs the last lines of the replicas that it has replaced, by their names
- * @param pulled the images that the deploys of the project have pulled, and not removed
- * yet
+ * @param pulled the images that the deploys of the project have pulled or built, and not
+ * removed yet
  */
 public record DeployReport(String commit, Map<String, String> changes, List<String> newImages,
 		Map<String, Service> services, Map<String, String> logs, @Nullable Failure failure, List<Deploy.Image> pulled) {

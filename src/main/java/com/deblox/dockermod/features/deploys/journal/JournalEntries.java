@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
@@ -38,11 +39,18 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		String commit = this.history.find(run.project(), rollbackTo)
 			.map((earlier) -> earlier.described().commit())
 			.orElse(run.request().extras().commit());
+		Stream<Deploy.Image> built = run.model()
+			.services()
+			.keySet()
+			.stream()
+			.filter(run.request().images().built()::contains)
+			.flatMap((service) -> this.images.describeBuilt(run.model().imageOf(service), run.context()));
+		List<Deploy.Image> own = Stream.concat(built, this.history.pulled(run.project()).stream()).distinct().toList();
 		Deploy first = Deploy
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
 			.withFiles(goal.files(), goal.versions())
 			.with(Deploy.Journal.open(caller, this.places.self(), former))
-			.withReport(DeployReport.of(commit).withPulled(this.history.pulled(run.project())));
+			.withReport(DeployReport.of(commit).withPulled(own));
 		return new JournalWriter(first, this.history, this.places, run.progress());
 	}
 

@@ -23,6 +23,9 @@ public enum ComposeVerb {
 	/** Removes the containers and the networks. */
 	DOWN("down"), PREVIEW_DOWN("preview-down"),
 
+	/** Removes all that a project has. */
+	PURGE("purge"), PREVIEW_PURGE("preview-purge"),
+
 	/** Follows the output of the last run. */
 	PROGRESS("progress"),
 
