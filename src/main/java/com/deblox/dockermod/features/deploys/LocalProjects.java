@@ -64,7 +64,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 				.unchecked(() -> readLast(project,
 						(texts) -> texts.values().stream().anyMatch((text) -> text.contains("external")), context))
 				.stream()
-				.flatMap(ComposeModel::volumes)
+				.flatMap((model) -> model.section("volumes").propertyNames().stream().map(model::volume))
 				.filter((volume) -> !volume.isCreatedByCompose())
 				.map(ComposeVolume::name)
 				.collect(Collectors.toSet());
