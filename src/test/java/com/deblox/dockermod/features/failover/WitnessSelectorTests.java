@@ -49,7 +49,7 @@ class WitnessSelectorTests {
 	@Test
 	void forNewWhenClusterHasTwoNodesNamesTheOtherPolicy() {
 		assertThatThrownBy(choice("a b", "")::forNew).hasMessageContainingAll("three nodes", "has 2",
-				"reschedule:on-node-failure-or-split");
+				"the policy on-node-failure-or-split");
 	}
 
 	@Test
