@@ -120,11 +120,12 @@ class DryRunTests {
 			.filter((spec) -> spec.findOption("--dry-run") == null)
 			.map((spec) -> spec.qualifiedName().substring("dockermod ".length())))
 			.as("The commands without --dry-run. Give the option to one that changes something, or else list it here")
-			.containsExactlyInAnyOrder("ps", "problems", "backups", "backups secret", "projects", "projects list",
-					"logs", "events", "nodes", "cluster", "cluster invite", "doctor", "token", "token list", "registry",
-					"registry list", "secret", "secret list", "secret export", "limits", "audit", "status", "history",
-					"certificates", "certificates cluster-ca", "download", "ingress", "domains", "domains grants",
-					"domains logs", "certificates domains-ca", "help", "manual", "completion", "version");
+			.containsExactlyInAnyOrder("ps", "problems", "backups", "backups secret", "backups verify", "projects",
+					"projects list", "logs", "events", "nodes", "cluster", "cluster invite", "doctor", "token",
+					"token list", "registry", "registry list", "secret", "secret list", "secret export", "limits",
+					"audit", "status", "history", "certificates", "certificates cluster-ca", "download", "ingress",
+					"domains", "domains grants", "domains logs", "certificates domains-ca", "help", "manual",
+					"completion", "version");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {

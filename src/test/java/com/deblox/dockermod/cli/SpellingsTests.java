@@ -35,6 +35,7 @@ class SpellingsTests {
 					backup shop --stop                         | backups create shop --stop           | POST /cluster/backups?stop=true
 					backup run                                 | backups create run                   | POST /cluster/backups
 					backup ls --dry-run                        | backups create ls --dry-run          | POST /cluster/backups/preview
+					backup --verify missing.tar                | backups verify missing.tar           | missing.tar
 					restore missing.tar                        | backups restore missing.tar          | missing.tar
 					ingress add-certificate LICENSE LICENSE    | certificates add LICENSE LICENSE     | has your certificate for a.test
 					ingress remove-certificate a.test --force  | certificates rm a.test --force       | Your certificate for a.test is removed.
@@ -72,8 +73,8 @@ class SpellingsTests {
 		this.node.requests.clear();
 		assertThat(run(newer)).isEqualTo(expected);
 		// where ls can be a project, the command names the cluster and looks for it
-		this.node.requests
-			.removeIf((request) -> request.matches("GET /cluster/(containers.*|authority)") && !requests.contains(request));
+		this.node.requests.removeIf(
+				(request) -> request.matches("GET /cluster/(containers.*|authority)") && !requests.contains(request));
 		assertThat(this.node.requests).isEqualTo(requests);
 	}
 

@@ -119,6 +119,13 @@ public final class BackupCommand implements Callable<Integer> {
 		return this.errors.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
+	/** Runs as {@code --verify} does. */
+	int verifyArchive(Path file) {
+		this.name = file.toString();
+		this.verify = true;
+		return call();
+	}
+
 	private int forget() {
 		if (this.name.isEmpty() || this.all || this.verify || this.dryRun || !this.output.equals("-")) {
 			throw new CommandException(ExitStatus.USAGE,

@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
  * {@code dockermod backups}: sets up, runs and lists the nightly backups.
  */
 @Command(name = "backups", synopsisSubcommandLabel = "[COMMAND]",
-		description = "Saves all projects and the cluster in a restic repository each night. Without a command, it lists the backups there.",
+		description = "Creates and restores backups, and saves all projects and the cluster in a restic repository each night. Without a command, it lists the backups there.",
 		exitCodeList = { "0:success", "1:the command failed, and nothing was saved", "2:wrong usage",
 				"3:no node answered", "4:some backups or tries have failed" },
 		footer = { "",
@@ -196,6 +196,12 @@ public final class BackupsCommand implements Callable<Integer> {
 					"The repository has no secret " + secret + " for the backup of " + project + " from "
 							+ backup.shownTime() + ": check the name, or choose another backup with --at"));
 		return this.parent.printValue(value);
+	}
+
+	@Command(
+			description = "Compares an archive with its checksums. This needs no cluster. The exit status is 4 if the backup was incomplete.")
+	int verify(@Parameters(paramLabel = "FILE", description = "The archive, or - for standard input") Path file) {
+		return new BackupCommand(this.parent).verifyArchive(file);
 	}
 
 	private int say(String line) {

@@ -33,6 +33,8 @@ final class CommandPage {
 
 			## Name a project or a container
 
+			A command for one project takes that of the current folder, as compose does, or the one in `-p`. `move` and `update` always need a name.
+
 			%s
 
 			## Preview a change
