@@ -110,6 +110,12 @@ public final class PortFilter implements PlacementFilter {
 		return (taken != null) ? taken.toString() : null;
 	}
 
+	/** Returns a port of a create spec that an ingress host needs, or {@code null}. */
+	public static @Nullable String findIngressPort(JsonNode spec) {
+		HostPort port = findOfProxy(HostPort.fixed(spec));
+		return (port != null) ? port.toString() : null;
+	}
+
 	/** The proxy of an ingress host is in the host's network, and publishes nothing. */
 	private static @Nullable HostPort findOfProxy(Set<HostPort> ports) {
 		return ports.stream()

@@ -5,21 +5,24 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.projects.DeployInputs;
 import com.deblox.dockermod.core.routing.Cluster;
 import tools.jackson.databind.node.MissingNode;
 
 /**
  * Keeps a client's compose from replacing a deployed container with one that lacks its
- * {@link DeployInputs}.
+ * {@link DeployInputs}, or that needs a port of the ingress.
  */
 record ReplacementCheck(Cluster cluster, ContainerIndex index, DeployInputs inputs) {
 
@@ -48,12 +51,26 @@ record ReplacementCheck(Cluster cluster, ContainerIndex index, DeployInputs inpu
 			return;
 		}
 		containers.filter(this::isAvailable).forEach((old) -> {
-			List<String> lost = this.inputs.findLost(old.node() + "/" + old.id(), replacement, request.context());
+			checkPorts(old, replacement);
+List<String> lost = this.inputs.findLost(old.node() + "/" + old.id(), replacement, request.context());
 			if (!lost.isEmpty()) {
 				throw new Refused(old.name() + " would lose what its deploy gave it (" + String.join(", ", lost)
 						+ "): change this project with 'dockermod deploy'");
 			}
 		});
+	}
+
+	/**
+	 * Compose removes the old container before it finds that the new one cannot start. A
+	 * user's container gets another port.
+	 */
+	private void checkPorts(ContainerEntry old, CreateRequest replacement) {
+		String port = PortFilter.findIngressPort(replacement.json());
+		if (port != null && old.isRunning() && old.owner() == null && this.index.byName(Provenance.INGRESS).stream()
+			.anyMatch((proxy) -> proxy.node().equals(old.node()) && proxy.owner() == null && proxy.isRunning())) {
+			throw new Refused(old.name() + " would publish the port " + port + ", which the proxy of the ingress host " + old.node()
+					+ " has: remove that from its ports, and use the label " + Labels.DOMAIN);
+		}
 	}
 
 	private boolean isAvailable(ContainerEntry container) {

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -35,7 +36,8 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 				DomainLabels.routesIn(service.path("labels")).forEach((route) -> checkHandover(plan, name, route));
 			}
 		});
-		if (hasSites) {
+		new LostProtections(this.store::middleware).report(plan, this.sites.all());
+if (hasSites) {
 			this.sites.stuckProxies()
 				.forEach((host) -> plan.findings()
 					.warn("New containers have downtime at the ingress host " + host
@@ -78,10 +80,8 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 
 	private void checkPorts(FeatureCheck.Planned plan, String name, JsonNode service, boolean hasSites) {
 		findProxyPort(service).ifPresent((port) -> {
-			List<NodeName> places = this.hosts.spans(plan.model(), service)
-					? this.hosts.cluster().nodes().stream().filter((node) -> !node.isLost()).map(Node::name).toList()
-					: List.of(new NodeName(plan.project().node()));
-			boolean isTaken = places.stream().allMatch((host) -> this.sites.stateOf(host) == Sites.HostState.SERVING);
+			List<NodeName> places = findPlaces(plan, name, service);
+			boolean isTaken = places.stream().allMatch(this::isServing);
 			// a rollback would also fail, but a stopped service may stay as it is
 			boolean starts = service.at("/deploy/replicas").asInt(service.path("scale").asInt(1)) > 0
 					&& plan.containers()
@@ -99,6 +99,28 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 											+ hosts + "'."));
 			}
 		});
+	}
+
+	/**
+	 * Returns hosts of which a service needs at least one. A replica on an ingress host
+	 * counts as staying there, because its data or a constraint can tie it.
+	 */
+	private List<NodeName> findPlaces(FeatureCheck.Planned plan, String name, JsonNode service) {
+		List<NodeName> occupied = running(plan).filter((row) -> row.label(Labels.SERVICE).equals(name))
+			.map(ProjectCatalog::nodeOf).filter(this::isServing).distinct().toList();
+		if (!occupied.isEmpty()) {
+			return occupied;
+		}
+		if (!this.hosts.spans(plan.model(), service)) {
+			return List.of(new NodeName(plan.project().node()));
+		}
+		List<NodeName> all = this.hosts.cluster().nodes().stream().filter((node) -> !node.isLost()).map(Node::name).toList();
+		List<NodeName> serving = all.stream().filter(this::isServing).toList();
+		return (!serving.isEmpty() && plan.model().service(name).replicas() > all.size() - serving.size()) ? serving : all;
+	}
+
+	private boolean isServing(NodeName host) {
+		return this.sites.stateOf(host) == Sites.HostState.SERVING;
 	}
 
 	private static Optional<String> findProxyPort(JsonNode service) {

@@ -32,6 +32,8 @@ public final class EnvReferences {
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[\\ufeff \\t]*(?:export +)?(\\w+) *[=:]");
 
+	private static final Pattern PLAIN_VALUE = Pattern.compile(ASSIGNMENT.pattern() + " *+([\"']?)(.*?)\\2(?: #.*)?$");
+
 	private static final Pattern NO_VALUE = Pattern.compile("(?m)[ \\t]*+(\"\"|'')?[ \\t]*+$");
 
 	private final Map<String, String> files;
@@ -137,6 +139,18 @@ public final class EnvReferences {
 		Set<String> empty = unsetVariables(layout);
 		this.variables.stream().filter((name) -> isEmpty.getOrDefault(name, false)).forEach(empty::add);
 		return empty;
+	}
+
+	/** Returns the values of the used variables that the env files spell in one line. */
+	public List<String> valuesInEnvFiles(ProjectLayout layout) {
+		return envTexts(layout).stream().flatMap((text) -> PLAIN_VALUE.matcher(text).results())
+			.filter((found) -> this.variables.contains(found.group(1))).map((found) -> found.group(3).strip()).toList();
+	}
+
+	/** Returns what the files put in the place of a variable that is not set. */
+	public Stream<String> defaultsOf(String variable) {
+		Pattern use = Pattern.compile("\\$\\{" + Pattern.quote(variable) + ":?-([^}$]+)}");
+		return this.files.values().stream().flatMap((text) -> use.matcher(text).results()).map((found) -> found.group(1)).distinct();
 	}
 
 	/** Whether the files for the variables of the compose files set one. */

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys.containers;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ import com.deblox.dockermod.core.projects.DeployInputs;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.secrets.Secret;
@@ -33,7 +35,8 @@ public record LostInputs(ProjectContainers containers, ProjectPlaces places, Dep
 			return List.of();
 		}
 		ProjectId project = this.places.projectOf(old);
-		Map<String, String> files = this.history.of(project).stream().findFirst().map(Deploy::files).orElse(Map.of());
+		Optional<Deploy> last = this.history.of(project).stream().findFirst();
+Map<String, String> files = last.map(Deploy::files).orElse(Map.of());
 		// a container loses its label when a client's compose supplies the values
 		Stream<Secret> candidates = old.hasLabel(Labels.SECRETS) ? this.secrets.of(old) : this.secrets
 			.of(project.owner(), project.name())
@@ -44,7 +47,37 @@ public record LostInputs(ProjectContainers containers, ProjectPlaces places, Dep
 		List<Secret> own = candidates.filter((secret) -> context.caller().owns(secret.name().owner())).toList();
 		JsonNode image = own.isEmpty() ? MissingNode.getInstance()
 				: this.containers.client(context).findImageOf(old).config();
-		return compare(old, image, replacement, own, List.copyOf(DeployOptions.of(files).variables().values()));
+		return Stream.concat(compare(old, image, replacement, own, List.copyOf(DeployOptions.of(files).variables().values())).stream(),
+				last.stream().flatMap((deploy) -> Stream.concat(lostValues(old, replacement, deploy), lostOptions(old, replacement, deploy)))).distinct().toList();
+	}
+
+	/** Finds the places at which a variable would be empty, or fall back to its default. */
+	static Stream<String> lostValues(ContainerDetails old, CreateRequest replacement, Deploy deploy) {
+		if (replacement.json().isMissingNode()) {
+			return Stream.empty();
+		}
+		SpecTexts before = SpecTexts.allOf(old.config(), old.settings(), MissingNode.getInstance());
+		SpecTexts after = SpecTexts.allOf(replacement.json(), replacement.settings(), MissingNode.getInstance());
+		EnvReferences references = new EnvReferences(deploy.files());
+		Map<String, String> ofShell = DeployOptions.of(deploy.files()).variables();
+		List<String> values = Stream.concat(ofShell.values().stream(), references.valuesInEnvFiles(deploy.layout()).stream()).toList();
+		Stream<SpecTexts> defaulted = ofShell.entrySet().stream().flatMap((variable) -> references.defaultsOf(variable.getKey())
+			.map((fallback) -> before.defaultedIn(after, variable.getValue(), fallback)));
+		return Stream.concat(Stream.of(before.emptiedIn(after, values)), defaulted).flatMap(SpecTexts::places);
+	}
+
+	/**
+	 * Names the options of the deploy that compose lacks, if it wants other settings.
+	 * Before a network changes, nothing tells which options it has.
+	 */
+	static Stream<String> lostOptions(ContainerDetails old, CreateRequest replacement, Deploy deploy) {
+		DeployOptions options = DeployOptions.of(deploy.files());
+		String hash = old.label(Labels.CONFIG_HASH);
+		boolean hasThem = ComposeFlags.of(old).findMissing(options).isEmpty()
+				|| deploy.described().services().values().stream().anyMatch((service) -> service.hash().equals(hash));
+		List<String> missing = (replacement.json().isMissingNode() ? ComposeFlags.byDefault(options) : ComposeFlags.of(replacement)).findMissing(options);
+		return (!hasThem || missing.isEmpty() || hash.equals(replacement.label(Labels.CONFIG_HASH))) ? Stream.empty()
+				: Stream.of("the settings from " + String.join(" ", missing));
 	}
 
 	static List<String> compare(ContainerDetails old, JsonNode image, CreateRequest replacement, List<Secret> secrets,

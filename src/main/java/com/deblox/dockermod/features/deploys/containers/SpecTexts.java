@@ -44,6 +44,26 @@ record SpecTexts(List<Text> texts) {
 		return new SpecTexts(texts);
 	}
 
+	/** Adds the texts that often have a variable, and never a secret. */
+	static SpecTexts allOf(JsonNode config, HostConfig settings, JsonNode image) {
+		List<Text> texts = new ArrayList<>(of(config, settings, image).texts());
+		CreateRequest spec = new CreateRequest(config);
+		texts.add(new Text("the image", spec.image()));
+		spec.labels().propertyNames().stream().filter((name) -> !name.startsWith("com.docker.compose."))
+			.forEach((name) -> texts.add(new Text("the label " + name, spec.label(name))));
+		settings.binds().forEach((bind) -> texts.add(new Text("the mount " + (bind + ":").split(":", -1)[1], bind)));
+		settings.mounts().forEach((mount) -> texts.add(new Text("the mount " + mount.target(), mount.source())));
+		settings.bindings().forEach((port) -> texts.add(new Text("a published port", port.hostIp() + ":" + port.hostPort())));
+		return new SpecTexts(texts);
+	}
+
+	/** Returns the texts that a replacement has only with a default in the place of a value. */
+	SpecTexts defaultedIn(SpecTexts replacement, String value, String fallback) {
+		return new SpecTexts(containing(value.isEmpty() ? null : value).stream()
+			.filter((text) -> !replacement.texts().contains(text)
+					&& replacement.texts().contains(new Text(text.place(), text.value().replace(value, fallback)))).toList());
+	}
+
 	List<Text> containing(@Nullable String value) {
 		return this.texts.stream().filter((text) -> value != null && text.value().contains(value)).toList();
 	}
@@ -91,7 +111,7 @@ record SpecTexts(List<Text> texts) {
 	}
 
 	/**
-	 * A variable, a word of a command, or a log option.
+	 * One such text, as a variable or a word of a command.
 	 *
 	 * @param place names it in a message
 	 */

@@ -151,4 +151,25 @@ class OneOffLabTests extends LabTests {
 		assertThat(lab.compose("node1", shop().folder(), "up", "-d").output()).contains("the secret WORD");
 	}
 
+	@Test
+	void composeUpWithoutTheOptionsOfTheDeployIsRefused() throws IOException {
+		DeployLab shop = shop();
+		shop.write("compose.yaml", "services:\n  web:\n    WEB\n    environment: {V: '${BUCKET}'}");
+		shop.write("live.yaml", "services: {web: {restart: always}}");
+		shop.write("live.env", "BUCKET=live");
+		String env = "--env-file=" + shop.folder().resolve("live.env");
+		String base = "--file=" + shop.folder().resolve("compose.yaml");
+		String live = "--file=" + shop.folder().resolve("live.yaml");
+		shop.deploy(env, base, live);
+		List<String> before = DeployLab.containers();
+		assertThat(lab.compose("node2", shop.folder(), "up", "-d").output()).contains("the value of V", "--env-file live.env");
+		shop.write(".env", "BUCKET=development");
+		assertThat(lab.compose("node2", shop.folder(), base, live, "up", "-d").output()).contains("from --env-file live.env");
+		assertThat(lab.compose("node2", shop.folder(), env, "up", "-d").output()).contains("--file live.yaml");
+		assertThat(DeployLab.containers()).isEqualTo(before);
+		shop.write("live.env", "BUCKET=next");
+		OverlayLab.done(lab.compose("node2", shop.folder(), env, base, live, "up", "-d"));
+		assertThat(lab.compose("node2", shop.folder(), "up", "-d").output()).contains("--env-file live.env");
+	}
+
 }

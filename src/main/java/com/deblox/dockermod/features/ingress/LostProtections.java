@@ -1,0 +1,74 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the addresses that a deploy or a rollback takes from behind a password or an
+ * allow list, also by leaving them to the route of a shorter path.
+ */
+record LostProtections(Function<String, @Nullable Middleware> stored) {
+
+	void report(FeatureCheck.Planned plan, List<Site> sites) {
+		List<Route> before = new ArrayList<>();
+		List<Route> after = new ArrayList<>();
+		Set<String> own = new HashSet<>();
+		plan.model().all("services").flatMap((service) -> routesIn(service.path("labels"))).forEach(after::add);
+		plan.containers().forEach((service, rows) -> rows.forEach((row) -> {
+			own.add(row.id());
+			routesIn(row.labels()).forEach(before::add);
+			if (!plan.model().services().containsKey(service) && plan.model().keeps(service)) {
+				routesIn(row.labels()).forEach(after::add);
+			}
+		}));
+		List<Route> ofOthers = sites.stream().flatMap((site) -> site.replicas().stream().limit(1))
+			.filter((replica) -> !own.contains(replica.id()) && plan.caller().owns(replica.owner()))
+			.map((replica) -> new Route(replica.site(), replica.middlewares())).toList();
+		before.addAll(ofOthers);
+		after.addAll(ofOthers);
+		compare(before, after).forEach(plan.findings()::warn);
+	}
+
+	private static Stream<Route> routesIn(JsonNode labels) {
+		return labels.path(Labels.DOMAIN).asString("").isBlank() ? Stream.empty()
+				: DomainLabels.routesIn(labels).stream().map((route) -> new Route(route.site(), route.middlewares()));
+	}
+
+	Stream<String> compare(List<Route> before, List<Route> after) {
+		return Stream.concat(before.stream(), after.stream()).map(Route::site).distinct()
+			.flatMap((address) -> routeFor(address, before)
+				.flatMap((old) -> routeFor(address, after).flatMap((next) -> describe(address, old, next))).stream());
+	}
+
+	private static Optional<Route> routeFor(SiteAddress address, List<Route> routes) {
+		return routes.stream().filter((route) -> route.site().covers(address))
+			.max(Comparator.comparingInt((route) -> route.site().path().length()));
+	}
+
+	private Optional<String> describe(SiteAddress address, Route old, Route next) {
+		List<String> left = protectionsOf(next);
+		return protectionsOf(old).stream().filter((name) -> !left.contains(name)).reduce((one, other) -> one + "," + other)
+			.map((lost) -> address + " loses its protection by " + lost + ", and will be "
+					+ (left.isEmpty() ? "open to everybody." : "behind " + String.join(",", left) + "."));
+	}
+
+	private List<String> protectionsOf(Route route) {
+		return route.middlewares().stream().filter((name) -> Middleware.protects(this.stored.apply(name))).toList();
+	}
+
+	/** An address with its middlewares. */
+	record Route(SiteAddress site, List<String> middlewares) {
+	}
+
+}
