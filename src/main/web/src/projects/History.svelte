@@ -59,7 +59,7 @@
             </button>
           {/if}
         </div>
-        <div class="soft">By {person(deploy.by)}, {ago(Date.parse(deploy.time), clock.now)} · {exact(deploy.time)}{#if deploy.commit}{' · '}<span class="mono">{deploy.commit}</span>{/if}</div>
+        <div class="soft">By {person(deploy.by)}{deploy.author && ` (${deploy.author}, unverified)`}, {ago(Date.parse(deploy.time), clock.now)} · {exact(deploy.time)}{#if deploy.commit}{' · '}<span class="mono">{deploy.commit}</span>{/if}</div>
         {#if deploy.error}
           {@const { reason, log } = failureOf(deploy)}
           <div class="bad">{reason}</div>

@@ -45,6 +45,7 @@ export interface Deployed {
   images: Record<string, string>;
   rollbackTo?: number;
   lostImages?: string[];
+  author?: string;
   commit?: string;
   /** What has changed in each service. */
   changes?: Record<string, string>;

@@ -70,7 +70,7 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 	}
 
 	private String describe(JsonNode deploy) {
-		return text(deploy, "number") + ", " + ago(deploy.path("time")) + " by " + TextFormat.person(deploy.path("by"))
+		return text(deploy, "number") + ", " + ago(deploy.path("time")) + " by " + TextFormat.author(deploy)
 				+ text(deploy, "commit").replaceFirst(".+", ", commit $0");
 	}
 

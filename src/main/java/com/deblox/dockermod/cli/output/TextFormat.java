@@ -169,4 +169,9 @@ public final class TextFormat {
 				.collect(Collectors.joining()));
 	}
 
+	/** Returns who has run a deploy, with the name that only its client vouches for. */
+	public static String author(JsonNode deploy) {
+		return person(deploy.path("by")) + deploy.path("author").asString("").replaceFirst(".+", " ($0, unverified)");
+	}
+
 }

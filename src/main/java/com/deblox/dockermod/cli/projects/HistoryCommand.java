@@ -64,7 +64,7 @@ public final class HistoryCommand implements Runnable {
 		Instant now = command.environment().clock().instant();
 		for (JsonNode deploy : deploys) {
 			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now),
-					TextFormat.person(deploy.path("by")), TextFormat.labels(deploy.path("images")), note(deploy),
+					TextFormat.author(deploy), TextFormat.labels(deploy.path("images")), note(deploy),
 					text(deploy, "commit"), String.join("; ", changes(deploy)));
 		}
 		listing.print(command.out());
@@ -90,7 +90,7 @@ public final class HistoryCommand implements Runnable {
 			.findFirst()
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, "The cluster has no deploy " + number
 					+ " of this project: 'dockermod history' shows those that it has"));
-		Stream.of("Deploy " + number + " by " + TextFormat.person(deploy.path("by")) + " at " + text(deploy, "time")
+		Stream.of("Deploy " + number + " by " + TextFormat.author(deploy) + " at " + text(deploy, "time")
 				+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + note(deploy).replaceFirst(".+", " ($0)"),
 				String.join("\n", changes(deploy)), text(deploy, "log"), text(deploy, "error"))
 			.filter((part) -> !part.isEmpty())

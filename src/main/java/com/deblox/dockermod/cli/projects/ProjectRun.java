@@ -93,7 +93,13 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 
 	/** Starts a run, and prints its plan and its output until it ends. */
 	void follow(String verb, String home, @Nullable Integer to, JsonNode body) {
-		follow(path(verb, home).with("to", to).with("turn", this.turn), home, body);
+		follow(path(verb, home).with("to", to).with("turn", this.turn).with("author", findAuthor()), home, body);
+	}
+
+	/** Over ssh, and with the cluster's token, a node cannot tell colleagues apart. */
+	private @Nullable String findAuthor() {
+		return Stream.of("DOCKERMOD_AUTHOR", "SUDO_USER", "USER", "LOGNAME", "USERNAME")
+			.flatMap((variable) -> Stream.ofNullable(this.command.environment().variable(variable))).findFirst().orElse(null);
 	}
 
 	void follow(DockerPath path, String home, JsonNode body) {

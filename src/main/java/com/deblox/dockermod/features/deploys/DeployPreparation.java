@@ -32,8 +32,8 @@ record DeployPreparation(DeployHolds holds, ComposeRuns runs, DeployChecks check
 	}
 
 	/** Returns the journal of a run, which has no entry yet. */
-	JournalWriter journalOf(DeployRun run) {
-		return this.entries.writerFor(run, this.files.describe(run.plan(), run.context()));
+	JournalWriter journalOf(DeployCall call, DeployRun run) {
+		return this.entries.writerFor(run, this.files.describe(run.plan(), run.context()), call.author());
 	}
 
 }

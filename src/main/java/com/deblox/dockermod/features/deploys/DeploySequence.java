@@ -34,7 +34,7 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 	RunOutput start(DeployCall call) throws IOException, InterruptedException {
 		try (ComposeRuns.Slot slot = this.preparation.hold(call)) {
 			DeployRun run = this.preparation.check(call, slot.output());
-			JournalWriter journal = this.preparation.journalOf(run);
+			JournalWriter journal = this.preparation.journalOf(call, run);
 			changeFiles(run, journal);
 			return slot.start(() -> finish(run, journal));
 		}

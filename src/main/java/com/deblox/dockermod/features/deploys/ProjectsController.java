@@ -73,9 +73,9 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.APPLY, null, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.APPLY, null, turn, author, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/turn")
@@ -89,9 +89,9 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/deploy")
 	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.DEPLOY, null, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.DEPLOY, null, turn, author, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
@@ -102,9 +102,9 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/rollback")
 	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable Long to,
+			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, @RequestParam(required = false) @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.ROLLBACK, to, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.ROLLBACK, to, turn, author, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback/preview")
@@ -116,9 +116,9 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/restart")
 	void restart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.RESTART, null, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.RESTART, null, turn, author, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/restart/preview")
@@ -141,7 +141,7 @@ class ProjectsController {
 	@PostMapping("/cluster/projects/{name}/down")
 	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.DOWN, null, null, request, response);
+		follow(target(name, node, request), ComposeVerb.DOWN, null, null, null, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/down/preview")
@@ -172,18 +172,18 @@ class ProjectsController {
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.PROGRESS, null, null, request, response);
+		follow(target(name, node, request), ComposeVerb.PROGRESS, null, null, null, request, response);
 	}
 
 	private void preview(String name, @Nullable String node, ComposeVerb verb, @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), verb, to, null, request.getInputStream()), response);
+		write(this.projects.send(target(name, node, request), verb, to, null, null, request.getInputStream()), response);
 	}
 
-	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
+	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn, @Nullable String author,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, request.getInputStream()));
+		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, author, request.getInputStream()));
 	}
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {

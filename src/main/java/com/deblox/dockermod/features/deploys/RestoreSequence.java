@@ -41,7 +41,7 @@ record RestoreSequence(DeployPreparation preparation, DeployChecks checks, Journ
 			throws IOException, InterruptedException {
 		try (ComposeRuns.Slot slot = this.preparation.hold(call)) {
 			DeployRun run = this.preparation.check(call, slot.output()).restoring(data);
-			JournalWriter journal = this.preparation.journalOf(run);
+			JournalWriter journal = this.preparation.journalOf(call, run);
 			RunOutput output = slot.start(() -> finish(run, data, journal));
 			output.forwardTo(listener);
 			String error = awaitError(output);

@@ -50,8 +50,9 @@ import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
 import com.deblox.dockermod.features.snapshots.Snapshots;
-import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -198,7 +199,7 @@ final class Shop {
 	}
 
 	static DeployCall call(DeployCall.Source source, Map<String, ?> body) {
-		return new DeployCall(ID, source, JsonMapper.shared().writeValueAsBytes(body), null, Requests.ORIGIN);
+		return new DeployCall(ID, source, JsonMapper.shared().writeValueAsBytes(body), null, null, Requests.ORIGIN);
 	}
 
 	static Map<String, String> texts(Map<String, String> files) {

@@ -24,13 +24,14 @@ import com.deblox.dockermod.features.deploys.plan.Goal;
 import com.deblox.dockermod.features.deploys.plan.Obstacle;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
 import com.deblox.dockermod.features.projectfiles.Origin;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a deploy for the history, at its start and at its success. */
 public record JournalEntries(DeployHistory history, ProjectPlaces places, ProjectContainers containers,
 		DeployImages images, DeployPlanner planner) {
 
 	/** Prepares the journal of a run, and writes nothing yet. */
-	public JournalWriter writerFor(DeployRun run, Deploy.FormerFiles former) {
+	public JournalWriter writerFor(DeployRun run, Deploy.FormerFiles former, @Nullable String author) {
 		Caller caller = run.context().caller();
 		Goal goal = run.plan().goal();
 		Long rollbackTo = run.request().rollbackTo();
@@ -50,7 +51,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
 			.withFiles(goal.files(), goal.versions())
 			.with(Deploy.Journal.open(caller, this.places.self(), former))
-			.withReport(DeployReport.of(commit).withPulled(own));
+			.withReport(DeployReport.of(commit, author).withPulled(own));
 		return new JournalWriter(first, this.history, this.places, run.progress());
 	}
 

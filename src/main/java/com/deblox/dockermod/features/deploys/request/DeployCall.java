@@ -1,5 +1,8 @@
 package com.deblox.dockermod.features.deploys.request;
 
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -10,10 +13,17 @@ import org.jspecify.annotations.Nullable;
  * project's hold, because its meaning depends on the files that the project has then.
  *
  * @param turn the id of the turn that the client has waited for, or {@code null}
+ * @param author the name that the client gives for its user, or {@code null}
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record DeployCall(ProjectId project, Source source, byte @Nullable [] body, @Nullable String turn,
-		RequestContext context) {
+public record DeployCall(ProjectId project, Source source, byte @Nullable [] body, @Nullable String turn, @Nullable String author, RequestContext context) {
+
+	/** A personal token has a verified name, and nobody may put another one beside it. */
+	public DeployCall {
+		boolean isShared = List.of(Caller.TOKEN.name(), Caller.LOCAL.name()).contains(context.caller().name());
+		author = (author == null || author.isBlank() || !isShared) ? null
+				: author.strip().replaceAll("[\\p{C}\\p{Z}()]", " ").replaceFirst("(.{64}).+", "$1");
+	}
 
 	public ProjectChange.Kind kind() {
 		return (this.source instanceof Earlier || this.source instanceof Previous) ? ProjectChange.Kind.ROLLBACK

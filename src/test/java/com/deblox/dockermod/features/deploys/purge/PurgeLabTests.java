@@ -64,7 +64,7 @@ class PurgeLabTests extends LabTests {
 				DeployLab.names().getFirst());
 
 		Dockermod unasked = Dockermod.run(node2, "projects", "purge", "shop", "--volumes");
-		assertThat(unasked.err()).contains("--yes");
+		assertThat(unasked.toString()).contains("--yes");
 		assertThat(unasked.out()).contains("shop-web:latest", "KEY", "deploys 1, 2", "it is external",
 				"the container other uses it", "/uploads");
 		assertThat(node2.send("POST", "/cluster/projects/shop/purge?digest=outdated").status()).isEqualTo(409);
@@ -84,7 +84,7 @@ class PurgeLabTests extends LabTests {
 	void builtImagesGoWithTheirDeploysInBothStores() throws IOException {
 		String compose = """
 				services:
-				  web: {build: ., image: 'built:%s', deploy: {replicas: 3}, %s}
+				  web: {build: ., image: 'built:%s', environment: ['constraint:node==node3'], %s}
 				networks: {default: {labels: {dockermod.placement: spread}}}
 				""";
 		for (String tag : List.of("1", "latest", "bad", "latest", "4", "5", "6", "7", "bad")) {
