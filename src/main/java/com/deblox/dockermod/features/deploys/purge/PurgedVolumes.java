@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param external returns the volumes that its files call external, even if an earlier
  * version has created them
  * @param removes whether the client wants to remove volumes
+ * @param isForgotten whether the project has neither containers nor stored files
  */
 record PurgedVolumes(String project, Set<String> owners, Set<String> anonymous, Supplier<Set<String>> external,
-		OtherUsers others, boolean removes) {
+		OtherUsers others, boolean removes, boolean isForgotten) {
 
 	/**
 	 * Lists the volumes of a host.
@@ -66,7 +67,11 @@ record PurgedVolumes(String project, Set<String> owners, Set<String> anonymous, 
 		if (user != null || !this.removes) {
 			return Objects.requireNonNullElse(user, "you have not asked to remove volumes");
 		}
-		return this.external.get().contains(volume.name()) ? "it is external" : null;
+		// an earlier purge can have kept it as external
+if (this.isForgotten && !isAnonymous(volume) && !volume.name().startsWith(this.project + "_")) {
+return "it has a name of its own, and no file tells whether it is external";
+}
+return this.external.get().contains(volume.name()) ? "it is external" : null;
 	}
 
 	private static Stream<PurgePlan.Item> describe(VolumeDetails volume, HostObjects host, @Nullable String stays) {

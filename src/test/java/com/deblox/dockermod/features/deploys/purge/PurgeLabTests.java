@@ -64,7 +64,7 @@ class PurgeLabTests extends LabTests {
 				DeployLab.names().getFirst());
 
 		Dockermod unasked = Dockermod.run(node2, "projects", "purge", "shop", "--volumes");
-		assertThat(unasked.toString()).contains("--yes");
+		assertThat(unasked.err()).contains("--yes");
 		assertThat(unasked.out()).contains("shop-web:latest", "KEY", "deploys 1, 2", "it is external",
 				"the container other uses it", "/uploads");
 		assertThat(node2.send("POST", "/cluster/projects/shop/purge?digest=outdated").status()).isEqualTo(409);
@@ -72,7 +72,8 @@ class PurgeLabTests extends LabTests {
 
 		this.shop.run("projects", "purge", "shop", "--volumes", "--yes");
 		assertGone();
-		assertThat(volumes()).contains("shop_shared", "former", "outer").doesNotContain("shop_data", anonymous);
+assertThat(purge(node3).status()).as("a repeated purge").isZero();
+assertThat(volumes()).contains("shop_shared", "former", "outer").doesNotContain("shop_data", anonymous);
 		assertThat(DeployLab.docker("network", "ls")).doesNotContain("shop_default");
 		DeployLab.docker("start", "other");
 		assertThat(this.shop.folder().resolve("uploads/photo")).hasContent("cat");
