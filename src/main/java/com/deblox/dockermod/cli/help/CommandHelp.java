@@ -28,6 +28,8 @@ public record CommandHelp(CommandSpec spec) {
 			new Term(NodeOptions.NODE, "The node to connect to, if there is no --node."),
 			new Term(NodeOptions.TOKEN, "The token for the node, if there is no --token-file."),
 			new Term(NodeOptions.TOKEN_FILE, "The file with the token, if there is neither --token-file nor a token."),
+			new Term("DOCKERMOD_AUTHOR",
+					"Your name for the history of deploys, if you have no personal token. Default: your login name."),
 			new Term("NO_COLOR", "If it has a value, the command prints no colours."));
 
 	/** Returns each listed subcommand once, however many aliases it has. */

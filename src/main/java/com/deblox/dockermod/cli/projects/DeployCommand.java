@@ -286,7 +286,8 @@ public final class DeployCommand implements Callable<Integer> {
 	/** Marks the commit as {@code git describe} does, but also for an untracked file. */
 	private Optional<String> findCommit(Path folder) {
 		return git(folder, "rev-parse", "--short=12", "HEAD").map((commit) -> commit
-				+ git(folder, "status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty").orElse("-unchecked"));
+				+ git(folder, "status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty")
+					.orElse("-unchecked"));
 	}
 
 	private Optional<String> git(Path folder, String... words) {
@@ -297,7 +298,9 @@ public final class DeployCommand implements Callable<Integer> {
 		ProcessBuilder command = new ProcessBuilder(git.toString(), "--no-optional-locks", "-C", folder.toString());
 		command.command().addAll(List.of(words));
 		try {
-			return Optional.of(ProgramRun.of(command, "", Duration.ofSeconds(5))).filter(ProgramRun::succeeded).map((run) -> run.text().strip());
+			return Optional.of(ProgramRun.of(command, "", Duration.ofSeconds(5)))
+				.filter(ProgramRun::succeeded)
+				.map((run) -> run.text().strip());
 		}
 		catch (IOException ex) {
 			// the commit only describes the deploy

@@ -240,9 +240,9 @@ final class DeployFiles {
 			.map(this.project::nameOf)
 			.toList();
 		(envFiles.equals(List.of(".env")) ? List.<String>of() : envFiles).forEach(options.putArray("envFiles")::add);
-if (!this.project.envFiles().stream().allMatch(this.project::contains)) {
-options.put("outerEnvFile", true);
-}
+		if (!this.project.envFiles().stream().allMatch(this.project::contains)) {
+			options.put("outerEnvFile", true);
+		}
 		this.project.profiles().forEach(options.putArray("profiles")::add);
 		this.variables.forEach(options.putObject("variables")::put);
 		options.set("modes", this.modes);

@@ -63,9 +63,9 @@ public final class HistoryCommand implements Runnable {
 				List.of("Number", "Deployed", "By", "Images", "Note", "Commit", "Changes"));
 		Instant now = command.environment().clock().instant();
 		for (JsonNode deploy : deploys) {
-			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now),
-					TextFormat.author(deploy), TextFormat.labels(deploy.path("images")), note(deploy),
-					text(deploy, "commit"), String.join("; ", changes(deploy)));
+			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now), TextFormat.author(deploy),
+					TextFormat.labels(deploy.path("images")), note(deploy), text(deploy, "commit"),
+					String.join("; ", changes(deploy)));
 		}
 		listing.print(command.out());
 	}

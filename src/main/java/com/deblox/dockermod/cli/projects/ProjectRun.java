@@ -99,7 +99,9 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 	/** Over ssh, and with the cluster's token, a node cannot tell colleagues apart. */
 	private @Nullable String findAuthor() {
 		return Stream.of("DOCKERMOD_AUTHOR", "SUDO_USER", "USER", "LOGNAME", "USERNAME")
-			.flatMap((variable) -> Stream.ofNullable(this.command.environment().variable(variable))).findFirst().orElse(null);
+			.flatMap((variable) -> Stream.ofNullable(this.command.environment().variable(variable)))
+			.findFirst()
+			.orElse(null);
 	}
 
 	void follow(DockerPath path, String home, JsonNode body) {

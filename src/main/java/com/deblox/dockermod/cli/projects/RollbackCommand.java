@@ -104,8 +104,8 @@ public final class RollbackCommand implements Callable<Integer> {
 		deploys.valueStream()
 			.filter((deploy) -> deploy.path("number").equals(preview.path("rollbackTo")))
 			.forEach((deploy) -> this.parent.out()
-				.printNow("Back to deploy " + text(deploy, "number") + ", by " + TextFormat.author(deploy)
-						+ " " + TextFormat.ago(deploy.path("time"), this.parent.environment().clock().instant())
+				.printNow("Back to deploy " + text(deploy, "number") + ", by " + TextFormat.author(deploy) + " "
+						+ TextFormat.ago(deploy.path("time"), this.parent.environment().clock().instant())
 						+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + "."));
 		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
 		if (this.dryRun) {

@@ -7,7 +7,8 @@ import com.deblox.dockermod.base.engine.RequestContext;
 
 /**
  * Knows what a deploy gives to a container, and a client's own compose cannot: the
- * cluster's secrets and files, the variables of another shell, and the files of forgotten options.
+ * cluster's secrets and files, the variables of another shell, and the files of forgotten
+ * options.
  */
 @FunctionalInterface
 public interface DeployInputs {

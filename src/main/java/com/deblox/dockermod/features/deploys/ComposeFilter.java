@@ -106,7 +106,8 @@ public final class ComposeFilter implements EngineFilter {
 			case RESTART, PREVIEW_RESTART -> new DeployCall.Current();
 			default -> new DeployCall.Uploaded();
 		};
-		return new DeployCall(project, source, request.body(), request.path().parameter("turn"), request.path().parameter("author"), request.context());
+		return new DeployCall(project, source, request.body(), request.path().parameter("turn"),
+				request.path().parameter("author"), request.context());
 	}
 
 	private EngineResponse json(Object body) {

@@ -51,12 +51,14 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 	 * Sends a verb of the {@link ComposeFilter}.
 	 * @param turn the id of the client's turn, or {@code null}
 	 */
-	EngineResponse send(ProjectId project, ComposeVerb verb, @Nullable Long to, @Nullable String turn, @Nullable String author, byte @Nullable [] body, RequestContext context) {
+	EngineResponse send(ProjectId project, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
+			@Nullable String author, byte @Nullable [] body, RequestContext context) {
 		Node home = this.cluster.node(project.node());
 		NodeName runner = (verb == ComposeVerb.DOWN) ? home.name() : this.places.runnerOf(project, context.caller());
 		DockerPath path = verb.path()
 			.with("to", to)
-			.with("turn", turn).with("author", author)
+			.with("turn", turn)
+			.with("author", author)
 			.with("home", runner.equals(home.name()) ? null : project.node());
 		try {
 			// only the runner parses the files, so any mention of the label counts

@@ -99,7 +99,8 @@ public final class ProjectStarts {
 	}
 
 	private static DeployCall callOf(ProjectId project, DeployRequest request, RequestContext context) {
-		return new DeployCall(project, new DeployCall.Given(request), null, null, null, asOwner(project.owner(), context));
+		return new DeployCall(project, new DeployCall.Given(request), null, null, null,
+				asOwner(project.owner(), context));
 	}
 
 	/**

@@ -211,8 +211,8 @@ public final class Projects implements Secrets.Deployments {
 	 * @param to the number of the deploy for a rollback, or {@code null}
 	 * @throws IOException if the client has disconnected
 	 */
-	EngineResponse send(Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn, @Nullable String author, InputStream body)
-			throws IOException {
+	EngineResponse send(Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
+			@Nullable String author, InputStream body) throws IOException {
 		ProjectId project = verb.concernsDeploy() ? findForDeploy(target) : find(target);
 		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
 		if (draft.length > LONGEST_BODY) {

@@ -73,7 +73,8 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String turn,
+			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
 		follow(target(name, node, request), ComposeVerb.APPLY, null, turn, author, request, response);
 	}
@@ -89,7 +90,8 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/deploy")
 	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String turn,
+			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
 		follow(target(name, node, request), ComposeVerb.DEPLOY, null, turn, author, request, response);
 	}
@@ -102,7 +104,8 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/rollback")
 	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, @RequestParam(required = false) @Nullable Long to,
+			@RequestParam(required = false) @Nullable String turn,
+			@RequestParam(required = false) @Nullable String author, @RequestParam(required = false) @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		follow(target(name, node, request), ComposeVerb.ROLLBACK, to, turn, author, request, response);
 	}
@@ -116,7 +119,8 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/restart")
 	void restart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable String author, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String turn,
+			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
 		follow(target(name, node, request), ComposeVerb.RESTART, null, turn, author, request, response);
 	}
@@ -178,12 +182,15 @@ class ProjectsController {
 	private void preview(String name, @Nullable String node, ComposeVerb verb, @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), verb, to, null, null, request.getInputStream()), response);
+		write(this.projects.send(target(name, node, request), verb, to, null, null, request.getInputStream()),
+				response);
 	}
 
-	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn, @Nullable String author,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, author, request.getInputStream()));
+	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
+			@Nullable String author, HttpServletRequest request, HttpServletResponse response)
+			throws IOException, ServletException {
+		StreamedResponse.send(request, response,
+				this.projects.send(target, verb, to, turn, author, request.getInputStream()));
 	}
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {

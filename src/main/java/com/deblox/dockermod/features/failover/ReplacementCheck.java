@@ -52,7 +52,7 @@ record ReplacementCheck(Cluster cluster, ContainerIndex index, DeployInputs inpu
 		}
 		containers.filter(this::isAvailable).forEach((old) -> {
 			checkPorts(old, replacement);
-List<String> lost = this.inputs.findLost(old.node() + "/" + old.id(), replacement, request.context());
+			List<String> lost = this.inputs.findLost(old.node() + "/" + old.id(), replacement, request.context());
 			if (!lost.isEmpty()) {
 				throw new Refused(old.name() + " would lose what its deploy gave it (" + String.join(", ", lost)
 						+ "): change this project with 'dockermod deploy'");
@@ -66,10 +66,11 @@ List<String> lost = this.inputs.findLost(old.node() + "/" + old.id(), replacemen
 	 */
 	private void checkPorts(ContainerEntry old, CreateRequest replacement) {
 		String port = PortFilter.findIngressPort(replacement.json());
-		if (port != null && old.isRunning() && old.owner() == null && this.index.byName(Provenance.INGRESS).stream()
+		if (port != null && old.isRunning() && old.owner() == null && this.index.byName(Provenance.INGRESS)
+			.stream()
 			.anyMatch((proxy) -> proxy.node().equals(old.node()) && proxy.owner() == null && proxy.isRunning())) {
-			throw new Refused(old.name() + " would publish the port " + port + ", which the proxy of the ingress host " + old.node()
-					+ " has: remove that from its ports, and use the label " + Labels.DOMAIN);
+			throw new Refused(old.name() + " would publish the port " + port + ", which the proxy of the ingress host "
+					+ old.node() + " has: remove that from its ports, and use the label " + Labels.DOMAIN);
 		}
 	}
 

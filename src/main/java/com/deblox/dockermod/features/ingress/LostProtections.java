@@ -32,9 +32,11 @@ record LostProtections(Function<String, @Nullable Middleware> stored) {
 				routesIn(row.labels()).forEach(after::add);
 			}
 		}));
-		List<Route> ofOthers = sites.stream().flatMap((site) -> site.replicas().stream().limit(1))
+		List<Route> ofOthers = sites.stream()
+			.flatMap((site) -> site.replicas().stream().limit(1))
 			.filter((replica) -> !own.contains(replica.id()) && plan.caller().owns(replica.owner()))
-			.map((replica) -> new Route(replica.site(), replica.middlewares())).toList();
+			.map((replica) -> new Route(replica.site(), replica.middlewares()))
+			.toList();
 		before.addAll(ofOthers);
 		after.addAll(ofOthers);
 		compare(before, after).forEach(plan.findings()::warn);
@@ -46,19 +48,25 @@ record LostProtections(Function<String, @Nullable Middleware> stored) {
 	}
 
 	Stream<String> compare(List<Route> before, List<Route> after) {
-		return Stream.concat(before.stream(), after.stream()).map(Route::site).distinct()
+		return Stream.concat(before.stream(), after.stream())
+			.map(Route::site)
+			.distinct()
 			.flatMap((address) -> routeFor(address, before)
-				.flatMap((old) -> routeFor(address, after).flatMap((next) -> describe(address, old, next))).stream());
+				.flatMap((old) -> routeFor(address, after).flatMap((next) -> describe(address, old, next)))
+				.stream());
 	}
 
 	private static Optional<Route> routeFor(SiteAddress address, List<Route> routes) {
-		return routes.stream().filter((route) -> route.site().covers(address))
+		return routes.stream()
+			.filter((route) -> route.site().covers(address))
 			.max(Comparator.comparingInt((route) -> route.site().path().length()));
 	}
 
 	private Optional<String> describe(SiteAddress address, Route old, Route next) {
 		List<String> left = protectionsOf(next);
-		return protectionsOf(old).stream().filter((name) -> !left.contains(name)).reduce((one, other) -> one + "," + other)
+		return protectionsOf(old).stream()
+			.filter((name) -> !left.contains(name))
+			.reduce((one, other) -> one + "," + other)
 			.map((lost) -> address + " loses its protection by " + lost + ", and will be "
 					+ (left.isEmpty() ? "open to everybody." : "behind " + String.join(",", left) + "."));
 	}

@@ -37,7 +37,7 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 			}
 		});
 		new LostProtections(this.store::middleware).report(plan, this.sites.all());
-if (hasSites) {
+		if (hasSites) {
 			this.sites.stuckProxies()
 				.forEach((host) -> plan.findings()
 					.warn("New containers have downtime at the ingress host " + host
@@ -107,16 +107,25 @@ if (hasSites) {
 	 */
 	private List<NodeName> findPlaces(FeatureCheck.Planned plan, String name, JsonNode service) {
 		List<NodeName> occupied = running(plan).filter((row) -> row.label(Labels.SERVICE).equals(name))
-			.map(ProjectCatalog::nodeOf).filter(this::isServing).distinct().toList();
+			.map(ProjectCatalog::nodeOf)
+			.filter(this::isServing)
+			.distinct()
+			.toList();
 		if (!occupied.isEmpty()) {
 			return occupied;
 		}
 		if (!this.hosts.spans(plan.model(), service)) {
 			return List.of(new NodeName(plan.project().node()));
 		}
-		List<NodeName> all = this.hosts.cluster().nodes().stream().filter((node) -> !node.isLost()).map(Node::name).toList();
+		List<NodeName> all = this.hosts.cluster()
+			.nodes()
+			.stream()
+			.filter((node) -> !node.isLost())
+			.map(Node::name)
+			.toList();
 		List<NodeName> serving = all.stream().filter(this::isServing).toList();
-		return (!serving.isEmpty() && plan.model().service(name).replicas() > all.size() - serving.size()) ? serving : all;
+		return (!serving.isEmpty() && plan.model().service(name).replicas() > all.size() - serving.size()) ? serving
+				: all;
 	}
 
 	private boolean isServing(NodeName host) {

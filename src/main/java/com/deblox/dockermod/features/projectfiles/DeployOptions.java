@@ -41,7 +41,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * texts. A text below such a path takes the place of the snapshot's file
  * @param proxies the client's entry under {@code proxies} in Docker's {@code config.json}
  * @param inodes the inode of each read-only folder, if the client has read it on the host
- * @param outerEnvFile whether some of the variables are from an env file outside the folder
+ * @param outerEnvFile whether some of the variables are from an env file outside the
+ * folder
  */
 public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
 		Map<String, String> variables, Map<String, Mode> modes,
@@ -53,7 +54,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> snapshots,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> proxies,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> inodes,
-@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean outerEnvFile) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean outerEnvFile) {
 
 	/** The node never writes this file into a folder of the host. */
 	public static final String FILE = ".dockermod.json";

@@ -143,14 +143,21 @@ public final class EnvReferences {
 
 	/** Returns the values of the used variables that the env files spell in one line. */
 	public List<String> valuesInEnvFiles(ProjectLayout layout) {
-		return envTexts(layout).stream().flatMap((text) -> PLAIN_VALUE.matcher(text).results())
-			.filter((found) -> this.variables.contains(found.group(1))).map((found) -> found.group(3).strip()).toList();
+		return envTexts(layout).stream()
+			.flatMap((text) -> PLAIN_VALUE.matcher(text).results())
+			.filter((found) -> this.variables.contains(found.group(1)))
+			.map((found) -> found.group(3).strip())
+			.toList();
 	}
 
 	/** Returns what the files put in the place of a variable that is not set. */
 	public Stream<String> defaultsOf(String variable) {
 		Pattern use = Pattern.compile("\\$\\{" + Pattern.quote(variable) + ":?-([^}$]+)}");
-		return this.files.values().stream().flatMap((text) -> use.matcher(text).results()).map((found) -> found.group(1)).distinct();
+		return this.files.values()
+			.stream()
+			.flatMap((text) -> use.matcher(text).results())
+			.map((found) -> found.group(1))
+			.distinct();
 	}
 
 	/** Whether the files for the variables of the compose files set one. */

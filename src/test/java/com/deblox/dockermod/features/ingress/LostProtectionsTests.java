@@ -11,25 +11,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class LostProtectionsTests {
 
-	private static final Map<String, Middleware> STORED = Map.of("office", new Middleware("office", "{\"ipAllowList\": {\"sourceRange\": [\"10.0.0.0/8\"]}}"),
-			"zip", new Middleware("zip", "{\"compress\": {}}"));
+	private static final Map<String, Middleware> STORED = Map.of("office",
+			new Middleware("office", "{\"ipAllowList\": {\"sourceRange\": [\"10.0.0.0/8\"]}}"), "zip",
+			new Middleware("zip", "{\"compress\": {}}"));
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			/admin=office      | /admin=zip         | a.test/admin loses its protection by office, and will be open to everybody.
-			=zip /admin=office | =zip               | a.test/admin loses its protection by office, and will be open to everybody.
-			=office            | =office /admin=zip | a.test/admin loses its protection by office, and will be open to everybody.
-			=office            | =staff             | a.test loses its protection by office, and will be behind staff.
-			=zip /admin=office | =office            | ''
-			/admin=office      | /adm=zip           | ''
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					/admin=office      | /admin=zip         | a.test/admin loses its protection by office, and will be open to everybody.
+					=zip /admin=office | =zip               | a.test/admin loses its protection by office, and will be open to everybody.
+					=office            | =office /admin=zip | a.test/admin loses its protection by office, and will be open to everybody.
+					=office            | =staff             | a.test loses its protection by office, and will be behind staff.
+					=zip /admin=office | =office            | ''
+					/admin=office      | /adm=zip           | ''
+					""")
 	void compareNamesEachAddressThatAnswersWithoutItsProtection(String before, String after, String warning) {
-		assertThat(String.join("", new LostProtections(STORED::get).compare(routes(before), routes(after)).toList())).isEqualTo(warning);
+		assertThat(String.join("", new LostProtections(STORED::get).compare(routes(before), routes(after)).toList()))
+			.isEqualTo(warning);
 	}
 
 	private static List<LostProtections.Route> routes(String text) {
-		return Stream.of(text.split(" ", -1)).map((route) -> route.split("=", -1))
-			.map((parts) -> new LostProtections.Route(new SiteAddress("a.test", parts[0]), List.of(parts[1]))).toList();
+		return Stream.of(text.split(" ", -1))
+			.map((route) -> route.split("=", -1))
+			.map((parts) -> new LostProtections.Route(new SiteAddress("a.test", parts[0]), List.of(parts[1])))
+			.toList();
 	}
 
 }

@@ -70,16 +70,23 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 	@Test
 	void planNamesAPortOfTheIngressAndALostProtection() throws IOException {
 		run("ingress", "add", "node1");
-		run("ingress", "add-middleware", "staff", Files.writeString(this.folder.resolve("staff.yaml"), "ipAllowList: {sourceRange: [192.0.2.0/24]}").toString());
-		UnaryOperator<String> tied = (file) -> file.replace("{V: one}", "[V=one, 'constraint:node==node1']").replace("replicas: 2", "replicas: 1");
+		run("ingress", "add-middleware", "staff",
+				Files.writeString(this.folder.resolve("staff.yaml"), "ipAllowList: {sourceRange: [192.0.2.0/24]}")
+					.toString());
+		UnaryOperator<String> tied = (file) -> file.replace("{V: one}", "[V=one, 'constraint:node==node1']")
+			.replace("replicas: 2", "replicas: 1");
 		assertThat(deploy("one", tied).status()).isZero();
 		List<String> before = DeployLab.containers();
-		assertThat(deploy("one", (file) -> tied.apply(file).replace("deploy: {replicas: 1}", "ports: ['443:443']")).toString())
-			.contains("publishes the port 443", "Nothing has changed");
+		assertThat(deploy("one", (file) -> tied.apply(file).replace("deploy: {replicas: 1}", "ports: ['443:443']"))
+			.toString()).contains("publishes the port 443", "Nothing has changed");
 		assertThat(lab.compose("node2", this.folder, "up", "-d").output()).contains("would publish the port 443");
 		assertThat(DeployLab.containers()).isEqualTo(before);
-		assertThat(deploy("one", (file) -> tied.apply(file).replace("port: 80", "port: 80, dockermod.domain.admin: " + this.shop + "/admin, dockermod.middlewares.admin: staff")).out())
-			.contains("behind staff").doesNotContain("loses");
+		assertThat(deploy("one",
+				(file) -> tied.apply(file)
+					.replace("port: 80",
+							"port: 80, dockermod.domain.admin: " + this.shop
+									+ "/admin, dockermod.middlewares.admin: staff"))
+			.out()).contains("behind staff").doesNotContain("loses");
 		String warning = this.shop + "/admin loses its protection by staff, and will be open to everybody";
 		assertThat(Dockermod.run(node1, "rollback", "site", "--dry-run").err()).contains(warning);
 		assertThat(run("rollback", "site")).contains(warning);

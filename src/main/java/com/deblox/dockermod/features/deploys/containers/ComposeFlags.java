@@ -22,7 +22,9 @@ record ComposeFlags(List<String> composeFiles, List<String> envFiles) {
 
 	/** Returns what compose reads without options in the folder of a deploy. */
 	static ComposeFlags byDefault(DeployOptions deploy) {
-		Stream<String> found = deploy.composeFiles().stream().filter((name) -> name.matches("(docker-)?compose(\\.override)?\\.ya?ml"));
+		Stream<String> found = deploy.composeFiles()
+			.stream()
+			.filter((name) -> name.matches("(docker-)?compose(\\.override)?\\.ya?ml"));
 		return new ComposeFlags(Stream.concat(Stream.of("compose.yaml"), found).toList(), List.of());
 	}
 

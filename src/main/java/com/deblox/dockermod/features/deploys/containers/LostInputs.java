@@ -36,7 +36,7 @@ public record LostInputs(ProjectContainers containers, ProjectPlaces places, Dep
 		}
 		ProjectId project = this.places.projectOf(old);
 		Optional<Deploy> last = this.history.of(project).stream().findFirst();
-Map<String, String> files = last.map(Deploy::files).orElse(Map.of());
+		Map<String, String> files = last.map(Deploy::files).orElse(Map.of());
 		// a container loses its label when a client's compose supplies the values
 		Stream<Secret> candidates = old.hasLabel(Labels.SECRETS) ? this.secrets.of(old) : this.secrets
 			.of(project.owner(), project.name())
@@ -47,11 +47,19 @@ Map<String, String> files = last.map(Deploy::files).orElse(Map.of());
 		List<Secret> own = candidates.filter((secret) -> context.caller().owns(secret.name().owner())).toList();
 		JsonNode image = own.isEmpty() ? MissingNode.getInstance()
 				: this.containers.client(context).findImageOf(old).config();
-		return Stream.concat(compare(old, image, replacement, own, List.copyOf(DeployOptions.of(files).variables().values())).stream(),
-				last.stream().flatMap((deploy) -> Stream.concat(lostValues(old, replacement, deploy), lostOptions(old, replacement, deploy)))).distinct().toList();
+		return Stream.concat(
+				compare(old, image, replacement, own, List.copyOf(DeployOptions.of(files).variables().values()))
+					.stream(),
+				last.stream()
+					.flatMap((deploy) -> Stream.concat(lostValues(old, replacement, deploy),
+							lostOptions(old, replacement, deploy))))
+			.distinct()
+			.toList();
 	}
 
-	/** Finds the places at which a variable would be empty, or fall back to its default. */
+	/**
+	 * Finds the places at which a variable would be empty, or fall back to its default.
+	 */
 	static Stream<String> lostValues(ContainerDetails old, CreateRequest replacement, Deploy deploy) {
 		if (replacement.json().isMissingNode()) {
 			return Stream.empty();
@@ -60,9 +68,13 @@ Map<String, String> files = last.map(Deploy::files).orElse(Map.of());
 		SpecTexts after = SpecTexts.allOf(replacement.json(), replacement.settings(), MissingNode.getInstance());
 		EnvReferences references = new EnvReferences(deploy.files());
 		Map<String, String> ofShell = DeployOptions.of(deploy.files()).variables();
-		List<String> values = Stream.concat(ofShell.values().stream(), references.valuesInEnvFiles(deploy.layout()).stream()).toList();
-		Stream<SpecTexts> defaulted = ofShell.entrySet().stream().flatMap((variable) -> references.defaultsOf(variable.getKey())
-			.map((fallback) -> before.defaultedIn(after, variable.getValue(), fallback)));
+		List<String> values = Stream
+			.concat(ofShell.values().stream(), references.valuesInEnvFiles(deploy.layout()).stream())
+			.toList();
+		Stream<SpecTexts> defaulted = ofShell.entrySet()
+			.stream()
+			.flatMap((variable) -> references.defaultsOf(variable.getKey())
+				.map((fallback) -> before.defaultedIn(after, variable.getValue(), fallback)));
 		return Stream.concat(Stream.of(before.emptiedIn(after, values)), defaulted).flatMap(SpecTexts::places);
 	}
 
@@ -75,7 +87,9 @@ Map<String, String> files = last.map(Deploy::files).orElse(Map.of());
 		String hash = old.label(Labels.CONFIG_HASH);
 		boolean hasThem = ComposeFlags.of(old).findMissing(options).isEmpty()
 				|| deploy.described().services().values().stream().anyMatch((service) -> service.hash().equals(hash));
-		List<String> missing = (replacement.json().isMissingNode() ? ComposeFlags.byDefault(options) : ComposeFlags.of(replacement)).findMissing(options);
+		List<String> missing = (replacement.json().isMissingNode() ? ComposeFlags.byDefault(options)
+				: ComposeFlags.of(replacement))
+			.findMissing(options);
 		return (!hasThem || missing.isEmpty() || hash.equals(replacement.label(Labels.CONFIG_HASH))) ? Stream.empty()
 				: Stream.of("the settings from " + String.join(" ", missing));
 	}

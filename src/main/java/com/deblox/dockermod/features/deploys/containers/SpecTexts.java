@@ -49,19 +49,27 @@ record SpecTexts(List<Text> texts) {
 		List<Text> texts = new ArrayList<>(of(config, settings, image).texts());
 		CreateRequest spec = new CreateRequest(config);
 		texts.add(new Text("the image", spec.image()));
-		spec.labels().propertyNames().stream().filter((name) -> !name.startsWith("com.docker.compose."))
+		spec.labels()
+			.propertyNames()
+			.stream()
+			.filter((name) -> !name.startsWith("com.docker.compose."))
 			.forEach((name) -> texts.add(new Text("the label " + name, spec.label(name))));
 		settings.binds().forEach((bind) -> texts.add(new Text("the mount " + (bind + ":").split(":", -1)[1], bind)));
 		settings.mounts().forEach((mount) -> texts.add(new Text("the mount " + mount.target(), mount.source())));
-		settings.bindings().forEach((port) -> texts.add(new Text("a published port", port.hostIp() + ":" + port.hostPort())));
+		settings.bindings()
+			.forEach((port) -> texts.add(new Text("a published port", port.hostIp() + ":" + port.hostPort())));
 		return new SpecTexts(texts);
 	}
 
-	/** Returns the texts that a replacement has only with a default in the place of a value. */
+	/**
+	 * Returns the texts that a replacement has only with a default in the place of a
+	 * value.
+	 */
 	SpecTexts defaultedIn(SpecTexts replacement, String value, String fallback) {
 		return new SpecTexts(containing(value.isEmpty() ? null : value).stream()
 			.filter((text) -> !replacement.texts().contains(text)
-					&& replacement.texts().contains(new Text(text.place(), text.value().replace(value, fallback)))).toList());
+					&& replacement.texts().contains(new Text(text.place(), text.value().replace(value, fallback))))
+			.toList());
 	}
 
 	List<Text> containing(@Nullable String value) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * What a deploy has changed, and how it has ended. Other versions read these names.
  *
  * @param commit the git commit of the client's folder, or an empty string
- * @param author the name that a client without a personal token has given. Nothing verifies it
+ * @param author the name that a client without a personal token has given. Nothing
+ * verifies it
  * @param changes what has happened to each service that has changed, without any value
  * @param newImages the ids of the images that it has given to running services
  * @param services the services after it
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param pulled the images that the deploys of the project have pulled or built, and not
  * removed yet
  */
-public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author, Map<String, String> changes, List<String> newImages,
-		Map<String, Service> services, Map<String, String> logs, @Nullable Failure failure, List<Deploy.Image> pulled) {
+public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author,
+		Map<String, String> changes, List<String> newImages, Map<String, Service> services, Map<String, String> logs,
+		@Nullable Failure failure, List<Deploy.Image> pulled) {
 
 	static final DeployReport NONE = of("", null);
 
@@ -34,21 +36,23 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 	}
 
 	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
-		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.failure, this.pulled);
-	}
-
-	public DeployReport ended(Map<String, Service> services, Map<String, String> logs) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, logs, this.failure, this.pulled);
-	}
-
-	DeployReport with(Failure failure) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs, failure,
+		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.failure,
 				this.pulled);
 	}
 
+	public DeployReport ended(Map<String, Service> services, Map<String, String> logs) {
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, logs, this.failure,
+				this.pulled);
+	}
+
+	DeployReport with(Failure failure) {
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+				failure, this.pulled);
+	}
+
 	public DeployReport withPulled(List<Deploy.Image> pulled) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs, this.failure,
-				pulled);
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+				this.failure, pulled);
 	}
 
 	/**

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param lostImages the services whose images are gone, so that a rollback to it fails
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Deployed(long number, String time, String by, @Nullable String author, Map<String, String> images, @Nullable Long rollbackTo,
-		@Nullable Map<String, String> files, String commit, Map<String, String> changes, boolean failed,
-		@Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced,
+public record Deployed(long number, String time, String by, @Nullable String author, Map<String, String> images,
+		@Nullable Long rollbackTo, @Nullable Map<String, String> files, String commit, Map<String, String> changes,
+		boolean failed, @Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostImages) {
 
 	/**
@@ -32,11 +32,11 @@ public record Deployed(long number, String time, String by, @Nullable String aut
 		DeployReport report = deploy.described();
 		DeployReport.Failure failure = report.failure();
 		boolean hasLogs = withLogs != null && withLogs == deploy.number();
-		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), report.author(), images,
-				deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null,
-				report.commit(), report.changes(), deploy.state() != Deploy.State.DONE,
-				(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
-				hasLogs ? report.logs() : null, lostImages);
+		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(),
+				report.author(), images, deploy.rollbackTo(),
+				(withFiles != null && withFiles == deploy.number()) ? deploy.files() : null, report.commit(),
+				report.changes(), deploy.state() != Deploy.State.DONE, (failure != null) ? failure.error() : null,
+				(failure != null && hasLogs) ? failure.log() : null, hasLogs ? report.logs() : null, lostImages);
 	}
 
 }

@@ -74,7 +74,8 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 					.toList(),
 				context.caller());
 		PurgedVolumes volumes = new PurgedVolumes(project.name(), owners, findAnonymous(records),
-				SingletonSupplier.of(external)::obtain, others, removesVolumes, this.store.find(project) == null && hosts.stream().allMatch((host) -> host.own().isEmpty()));
+				SingletonSupplier.of(external)::obtain, others, removesVolumes,
+				this.store.find(project) == null && hosts.stream().allMatch((host) -> host.own().isEmpty()));
 		List<Item> items = new ArrayList<>();
 		for (HostObjects host : hosts) {
 			host.own()

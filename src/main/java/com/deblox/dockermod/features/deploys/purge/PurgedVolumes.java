@@ -68,10 +68,10 @@ record PurgedVolumes(String project, Set<String> owners, Set<String> anonymous, 
 			return Objects.requireNonNullElse(user, "you have not asked to remove volumes");
 		}
 		// an earlier purge can have kept it as external
-if (this.isForgotten && !isAnonymous(volume) && !volume.name().startsWith(this.project + "_")) {
-return "it has a name of its own, and no file tells whether it is external";
-}
-return this.external.get().contains(volume.name()) ? "it is external" : null;
+		if (this.isForgotten && !isAnonymous(volume) && !volume.name().startsWith(this.project + "_")) {
+			return "it has a name of its own, and no file tells whether it is external";
+		}
+		return this.external.get().contains(volume.name()) ? "it is external" : null;
 	}
 
 	private static Stream<PurgePlan.Item> describe(VolumeDetails volume, HostObjects host, @Nullable String stays) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param author the name that the client gives for its user, or {@code null}
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record DeployCall(ProjectId project, Source source, byte @Nullable [] body, @Nullable String turn, @Nullable String author, RequestContext context) {
+public record DeployCall(ProjectId project, Source source, byte @Nullable [] body, @Nullable String turn,
+		@Nullable String author, RequestContext context) {
 
 	/** A personal token has a verified name, and nobody may put another one beside it. */
 	public DeployCall {

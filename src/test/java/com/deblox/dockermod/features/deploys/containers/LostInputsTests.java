@@ -98,22 +98,27 @@ class LostInputsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			'composeFiles':['compose.yaml']            | /a/compose.yaml                          | ``           | new | ``
-			'composeFiles':['compose.yaml']            | /a/compose.yaml,/a/more.yaml             | ``           | new | ``
-			'composeFiles':['compose.yaml']            | /a/compose.yaml,/a/compose.override.yaml | ``           | new | --file compose.yaml
-			'composeFiles':['compose.yaml','live.yml'] | /a/compose.yaml                          | ``           | new | --file compose.yaml --file live.yml
-			'composeFiles':['compose.yaml','live.yml'] | /a/compose.yaml                          | ``           | old | ``
-			'envFiles':['live/.env']                   | /a/compose.yaml                          | /a/test/.env | new | --env-file live/.env
-			'envFiles':['live/.env']                   | /a/compose.yaml                          | /a/live/.env | new | ``
-			'outerEnvFile':true                        | /a/compose.yaml                          | /a/.env      | new | --env-file
-			'outerEnvFile':true                        | /a/compose.yaml                          | /etc/a.env   | new | ``
-			""")
-	void lostOptionsNamesThoseWithoutWhichTheSettingsDiffer(String options, String files, String envFiles, String hash, String lost) {
-		ContainerDetails old = new ContainerDetails(json(Map.of("Config", Map.of("Labels", Map.of(Labels.CONFIG_HASH, "old")))));
-		CreateRequest wanted = new CreateRequest(json(Map.of("Labels", Map.of(Labels.CONFIG_HASH, hash, Labels.PROJECT + ".working_dir", "/a",
-				Labels.PROJECT + ".config_files", files, Labels.PROJECT + ".environment_file", envFiles))));
-		assertThat(LostInputs.lostOptions(old, wanted, deploy(options)).findAny().orElse("")).isEqualTo(lost.replaceFirst(".+", "the settings from $0"));
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					'composeFiles':['compose.yaml']            | /a/compose.yaml                          | ``           | new | ``
+					'composeFiles':['compose.yaml']            | /a/compose.yaml,/a/more.yaml             | ``           | new | ``
+					'composeFiles':['compose.yaml']            | /a/compose.yaml,/a/compose.override.yaml | ``           | new | --file compose.yaml
+					'composeFiles':['compose.yaml','live.yml'] | /a/compose.yaml                          | ``           | new | --file compose.yaml --file live.yml
+					'composeFiles':['compose.yaml','live.yml'] | /a/compose.yaml                          | ``           | old | ``
+					'envFiles':['live/.env']                   | /a/compose.yaml                          | /a/test/.env | new | --env-file live/.env
+					'envFiles':['live/.env']                   | /a/compose.yaml                          | /a/live/.env | new | ``
+					'outerEnvFile':true                        | /a/compose.yaml                          | /a/.env      | new | --env-file
+					'outerEnvFile':true                        | /a/compose.yaml                          | /etc/a.env   | new | ``
+					""")
+	void lostOptionsNamesThoseWithoutWhichTheSettingsDiffer(String options, String files, String envFiles, String hash,
+			String lost) {
+		ContainerDetails old = new ContainerDetails(
+				json(Map.of("Config", Map.of("Labels", Map.of(Labels.CONFIG_HASH, "old")))));
+		CreateRequest wanted = new CreateRequest(
+				json(Map.of("Labels", Map.of(Labels.CONFIG_HASH, hash, Labels.PROJECT + ".working_dir", "/a",
+						Labels.PROJECT + ".config_files", files, Labels.PROJECT + ".environment_file", envFiles))));
+		assertThat(LostInputs.lostOptions(old, wanted, deploy(options)).findAny().orElse(""))
+			.isEqualTo(lost.replaceFirst(".+", "the settings from $0"));
 	}
 
 	@ParameterizedTest
@@ -127,15 +132,17 @@ class LostInputsTests {
 			""")
 	void lostValuesNamesThoseThatAreEmptyOrFallBack(String spec, String before, String after, String lost) {
 		String config = "{" + spec.replace('\'', '"') + "}";
-		ContainerDetails old = new ContainerDetails(json(Map.of("Config", JsonMapper.shared().readTree(config.formatted(before)))));
+		ContainerDetails old = new ContainerDetails(
+				json(Map.of("Config", JsonMapper.shared().readTree(config.formatted(before)))));
 		CreateRequest wanted = new CreateRequest(JsonMapper.shared().readTree(config.formatted(after)));
-		assertThat(LostInputs.lostValues(old, wanted, deploy("'variables':{'S':'shell'}")).findAny().orElse("")).isEqualTo(lost);
+		assertThat(LostInputs.lostValues(old, wanted, deploy("'variables':{'S':'shell'}")).findAny().orElse(""))
+			.isEqualTo(lost);
 	}
 
 	private static Deploy deploy(String options) {
 		return Deploy.running(new ProjectId("shop", "", "a"), 1, 0, "", null, ProjectLayout.of("/a"))
 			.withFiles(Map.of(DeployOptions.FILE, "{" + options.replace('\'', '"') + "}", ".env", "F='file' # note",
-				"compose.yaml", "services: {a: {command: '$F ${S:-test}'}}"), Map.of());
+					"compose.yaml", "services: {a: {command: '$F ${S:-test}'}}"), Map.of());
 	}
 
 }

@@ -162,9 +162,11 @@ class OneOffLabTests extends LabTests {
 		String live = "--file=" + shop.folder().resolve("live.yaml");
 		shop.deploy(env, base, live);
 		List<String> before = DeployLab.containers();
-		assertThat(lab.compose("node2", shop.folder(), "up", "-d").output()).contains("the value of V", "--env-file live.env");
+		assertThat(lab.compose("node2", shop.folder(), "up", "-d").output()).contains("the value of V",
+				"--env-file live.env");
 		shop.write(".env", "BUCKET=development");
-		assertThat(lab.compose("node2", shop.folder(), base, live, "up", "-d").output()).contains("from --env-file live.env");
+		assertThat(lab.compose("node2", shop.folder(), base, live, "up", "-d").output())
+			.contains("from --env-file live.env");
 		assertThat(lab.compose("node2", shop.folder(), env, "up", "-d").output()).contains("--file live.yaml");
 		assertThat(DeployLab.containers()).isEqualTo(before);
 		shop.write("live.env", "BUCKET=next");

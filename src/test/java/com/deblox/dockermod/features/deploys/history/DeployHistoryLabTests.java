@@ -218,13 +218,17 @@ class DeployHistoryLabTests extends LabTests {
 	@Test
 	void historyMarksTheNameOfAClientAndUncommittedChanges() throws IOException {
 		this.shop.write("compose.yaml", SITE.formatted("one"));
-		Lab.execute(List.of("sh", "-ec", "cd $0; git init -q -b main; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a", this.shop.folder().toString()));
+		Lab.execute(List.of("sh", "-ec",
+				"cd $0; git init -q -b main; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a",
+				this.shop.folder().toString()));
 		Dockermod.run(node1, Map.of("DOCKERMOD_AUTHOR", "Ann Lee"), this.shop.words());
 		this.shop.write("compose.yaml", SITE.formatted("two"));
 		Dockermod.run(node2, Map.of("SUDO_USER", "bob"), this.shop.words());
 		Dockermod.run(node3, Map.of("DOCKERMOD_AUTHOR", "eve"), "rollback", "shop");
-		assertThat(this.shop.run("history", "-p", "shop", "--format", "{{.By}} {{.Commit}}").replaceAll("[0-9a-f]{12}", "commit").lines())
-			.containsExactly("administrator (eve, unverified) commit", "administrator (bob, unverified) commit-dirty", "administrator (Ann Lee, unverified) commit");
+		assertThat(this.shop.run("history", "-p", "shop", "--format", "{{.By}} {{.Commit}}")
+			.replaceAll("[0-9a-f]{12}", "commit")
+			.lines()).containsExactly("administrator (eve, unverified) commit",
+					"administrator (bob, unverified) commit-dirty", "administrator (Ann Lee, unverified) commit");
 	}
 
 }

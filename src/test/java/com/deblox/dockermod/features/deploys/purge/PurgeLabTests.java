@@ -72,8 +72,8 @@ class PurgeLabTests extends LabTests {
 
 		this.shop.run("projects", "purge", "shop", "--volumes", "--yes");
 		assertGone();
-assertThat(purge(node3).status()).as("a repeated purge").isZero();
-assertThat(volumes()).contains("shop_shared", "former", "outer").doesNotContain("shop_data", anonymous);
+		assertThat(purge(node3).status()).as("a repeated purge").isZero();
+		assertThat(volumes()).contains("shop_shared", "former", "outer").doesNotContain("shop_data", anonymous);
 		assertThat(DeployLab.docker("network", "ls")).doesNotContain("shop_default");
 		DeployLab.docker("start", "other");
 		assertThat(this.shop.folder().resolve("uploads/photo")).hasContent("cat");
