@@ -28,7 +28,7 @@ class PackageBuildLabTests extends LabTests {
 			END
 			git clone -q --branch main "$2" "$1/my clone"
 			cd "$1/my clone"
-			echo 'exit 1' >script/jdk
+			echo '[ "$PWD" = /dockermod ] && echo "$JAVA_HOME"' >script/jdk
 			timeout 1800 script/package "$(dpkg --print-architecture)" 2>&1
 			script/dockermod nodes
 			dpkg-deb --extract target/dockermod_*.deb installed
