@@ -4,7 +4,7 @@
  * failovers and deploys ask it, so that they agree.
  */
 @ApplicationModule(id = "projects",
-		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels" })
+		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.projects;
 

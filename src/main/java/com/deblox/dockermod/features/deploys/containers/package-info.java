@@ -1,6 +1,6 @@
 /**
  * What the index and the daemons know of a project's containers and images. It tags
- * images, reloads proxies and kills orphaned processes when a phase asks for it, but
+ * images and kills orphaned processes when a phase asks for it, but
  * creates, stops and removes no container.
  */
 @NullMarked

@@ -5,8 +5,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.core.projects.StaticProxies;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.deblox.dockermod.features.deploys.containers.StaticProxies;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.deploys.containers;
+package com.deblox.dockermod.core.projects;
 
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,6 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.tasks.Concurrently;
-import com.deblox.dockermod.core.projects.Lifecycle;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
