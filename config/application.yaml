@@ -122,6 +122,7 @@
 #  backups:                        # see docs/backups.md
 #    max-age: 26h                  # a project with data and no newer complete backup is a problem
 #    dump-time: 2h                 # for the dump of a database, and for its load
+#    stop-time: 15m                # the longest time for which a backup keeps containers stopped
 #  traffic:
 #    drain-time: 5s                # how long a replica runs on after it has left the names and the proxies
 #  ingress:                        # domains with HTTPS: see docs/domains.md

@@ -231,20 +231,20 @@ retire() {
   sync -f .
 }
 
-# backup live|final MANIFEST OUTPUT TREE... prints one archive, whose last file is the manifest. It leaves out the file into
+# backup MANIFEST OUTPUT TREE... prints one archive, whose last file is the manifest. It leaves out the file into
 # which the client writes the archive. OUTPUT is the identity of that file as "probe" prints it, or empty.
 backup() {
-  local MODE=$1 argument trees=("${@:4}") own=none status=0
-  printf '%s\n' "$2" >manifest.json
-  [[ ${3%%:*} != "$(</proc/sys/kernel/random/boot_id)" ]] || own=${3#*:}
+  local argument trees=("${@:3}") own=none status=0
+  printf '%s\n' "$1" >manifest.json
+  [[ ${2%%:*} != "$(</proc/sys/kernel/random/boot_id)" ]] || own=${2#*:}
   states >"$LISTS/before"
   while IFS= read -rd '' argument; do EXCLUDED+=("--exclude=$argument"); done < <(sed -zn "s/^$own f [^ ]* //p" "$LISTS/before")
   # tar reads only as many bytes as a file had when it was opened, so it also ends if a pipe leads into one of the trees.
   "${CREATE[@]}" "${STABLE[@]}" "${EXCLUDED[@]}" --verbose --quoting-style=literal --index-file="$LISTS/written" \
     -- "${trees[@]}" manifest.json 2>"$LISTS/errors" || status=$?
-  # The status 1 means that files have changed. Running containers can also cause errors, which "faults" then reports.
-  ((status < 2)) || live || fail "$(<"$LISTS/errors")"
-  ((status > 1)) || { ((status == 1)) && ! live; } || : >"$LISTS/errors"
+  # The status 1 means that files have changed. An error of one file must not cost the others, so "faults" reports it.
+  ((status < 3)) || fail "tar ended with exit code $status"
+  ((status > 0)) || : >"$LISTS/errors"
   states >"$LISTS/after"
   comm -z -3 "$LISTS/before" "$LISTS/after" | saved | sort -zu >"$LISTS/changed"
   # A folder also changes if a file comes and goes, as SQLite's journal does.
@@ -288,7 +288,7 @@ literal() {
 states() {
   local tree
   for tree in "${trees[@]}"; do
-    walk "$tree" ! -type s -printf '%D:%i %y ' \( -type d -printf - -o -printf %s:%T@,%C@ \) -printf ' %p\0' || live || exit
+    walk "$tree" ! -type s -printf '%D:%i %y ' \( -type d -printf - -o -printf %s:%T@,%C@ \) -printf ' %p\0' || true
   done | sort -z
 }
 
@@ -305,6 +305,17 @@ faults() {
 changes() {
   [[ ! -s $LISTS/changed ]] || echo "These files changed during the backup, so their copies can be incomplete: $(some "$LISTS/changed")." \
     "That does no harm to a log, but a database needs a backup label. A pipe must not lead into a folder of the backup."
+}
+
+# changed_in TREE... prints the first files in these trees that changed during the last backup.
+changed_in() {
+  local path tree
+  while IFS= read -rd '' path; do
+    for tree; do
+      [[ $path/ != "$tree"/* ]] || printf '%s\0' "$path"
+    done
+  done <"$LISTS/changed" | sort -zu >"$LISTS/changed-in"
+  some "$LISTS/changed-in"
 }
 
 # Prints the databases to which the paths of its input belong: SQLite's file, or the folder of PostgreSQL, InnoDB, MongoDB, LevelDB or RocksDB.
@@ -449,7 +460,8 @@ sqlite() {
   size=$(stat -c %s -- "$1")
   (($(stat -f -c '%a * %S' "$LISTS") > size + size / 10)) || fail "No space left on device for a copy of ${1#folders}"
   # Without a transaction, each write of the application would restart the copy.
-  sqlite3 -bail -init /dev/null "./$1" '.timeout 60000' BEGIN 'PRAGMA schema_version' ".backup '$LISTS/copy'" >/dev/null
+  sqlite3 -bail -init /dev/null "./$1" '.timeout 60000' BEGIN 'PRAGMA schema_version' ".backup '$LISTS/copy'" >/dev/null ||
+    fail "sqlite3 cannot copy ${1#folders}: if the application keeps it locked, remove the label dockermod.backup, so that backups stop the service"
   tar --create --file=- --format=gnu --directory="$LISTS" --transform='s/.*/./' --numeric-owner --mtime="@$(stat -c %Y -- "$1")" \
     --owner=":$(stat -c %u -- "$1")" --group=":$(stat -c %g -- "$1")" --mode="$(stat -c %a -- "$1")" copy
 }

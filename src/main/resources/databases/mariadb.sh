@@ -25,7 +25,10 @@ size=$(du -sk "$1" 2>/dev/null | cut -f 1) || true
   fail "${copy%/*} has no room for a copy of $((size / 1024)) MiB: free some space, or set TMPDIR to another folder"
 
 mariadb-backup --backup --user=root --datadir="$1" --target-dir="$copy" >&2
-mariadb-backup --prepare --target-dir="$copy" >&2
+# The tool shares the server's memory limit, and would fill a buffer of 100 MiB. A small one only makes it slower.
+buffer=100M
+[ "${memory_limit:-0}" = 0 ] || buffer=$(sql 'SELECT greatest(@@innodb_page_size, 16384) * 768')
+mariadb-backup --prepare --use-memory="$buffer" --target-dir="$copy" >&2
 cd "$copy" || exit
 find . -maxdepth 1 -type f \( -name 'xtrabackup_*' -o -name 'mariadb_backup_*' -o -name backup-my.cnf \) -exec rm {} +
 # The tool skips these, such as the password of the image's health check.

@@ -259,6 +259,11 @@ public record BackupManifest(ObjectNode json) {
 		addAll("dumps", List.of(dump));
 	}
 
+	/** Notes a container whose dump or consistent copy has failed. */
+	public void addFailedDatabase(String container) {
+		array("failedDatabases").add(container);
+	}
+
 	public void addExternalVolume(String name) {
 		array("externalVolumes").add(name);
 	}
@@ -330,13 +335,18 @@ public record BackupManifest(ObjectNode json) {
 
 	/** Adds the data of a further host. */
 	public void addPart(BackupManifest part) {
-		List.of("volumes", "folders", "writtenFolders", "secrets", "secretVersions", "dumps", "externalVolumes")
+		List.of("volumes", "folders", "writtenFolders", "secrets", "secretVersions", "dumps", "externalVolumes",
+				"failedDatabases")
 			.forEach((field) -> part.json.path(field).forEach(array(field)::add));
 	}
 
 	/** Adds the fields that concern all parts, and takes the lowest safe format. */
 	public void finish(BackupManifest common) {
 		this.json.setAll(common.json);
+		this.json.path("mounts")
+			.valueStream()
+			.filter((one) -> one.has("copy") && texts(this.json, "failedDatabases").contains(text(one, "container")))
+			.forEach((one) -> ((ObjectNode) one).remove(List.of("database", "reason")));
 		if (!dumps().isEmpty()) {
 			boolean hasFiles = dumps().stream().anyMatch((one) -> !one.copied().isEmpty() || !one.settings().isEmpty());
 			this.json.put("format", hasFiles ? WITH_FILES_BESIDE_DUMPS : WITH_DUMPS);

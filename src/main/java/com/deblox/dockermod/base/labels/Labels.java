@@ -105,6 +105,9 @@ public final class Labels {
 	/** The kind of a container's database, which a backup saves while it runs. */
 	public static final String BACKUP = "dockermod.backup";
 
+	/** The value of that label for files that may be copied while their service runs. */
+	public static final String BACKUP_LIVE = "live";
+
 	/** The paths of the mounts that each backup leaves out, separated by commas. */
 	public static final String BACKUP_LEAVE = "dockermod.backup.leave";
 

@@ -160,7 +160,9 @@ public final class BackupCommand implements Callable<Integer> {
 							+ Labels.BACKUP_LEAVE);
 		}
 		BackupSeries.Folder folder = new BackupSeries.Folder(Path.of(this.output), this.parent.environment().clock());
-		return new BackupSeries(this.parent.node(), messages(), this::withMode, folder).run(this.dryRun).status();
+		return new BackupSeries(this.parent.node(), messages(), this::withMode, folder)
+			.run(this.dryRun, this.parent.environment().clock())
+			.status();
 	}
 
 	private void backUp() {

@@ -6,12 +6,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,11 +51,9 @@ final class BackupSeries {
 	/** The volumes in the complete archives so far, each after its host. */
 	private final Set<String> saved = new HashSet<>();
 
-	private final Map<BackupSubject, String> results = new LinkedHashMap<>();
+	private final Map<BackupSubject, Row> results = new LinkedHashMap<>();
 
 	private final List<String> problems = new ArrayList<>();
-
-	private final Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 
 	BackupSeries(NodeClient node, BackupOutput output, UnaryOperator<DockerPath> withMode, Destination destination) {
 		this.node = node;
@@ -62,30 +63,75 @@ final class BackupSeries {
 	}
 
 	/** Ends with a table. */
-	Result run(boolean dryRun) {
-		JsonNode list = this.node.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
-				"cannot list what to back up: upgrade it first");
-		for (BackupSubject subject : BackupSubject.allOf(CliJson.printableCopy(list.path("subjects")))) {
-			// the backup of a volume has all volumes of its containers
-			if (!this.saved.contains(subject.from() + "/" + subject.name()) || !subject.kind().equals("volume")) {
-				this.results.put(subject, save(subject, dryRun));
-			}
-		}
+	Result run(boolean dryRun, Clock clock) {
+		JsonNode list = list();
+		List<BackupSubject> subjects = BackupSubject.allOf(CliJson.printableCopy(list.path("subjects")));
 		List<String> errors = CliJson.texts(list, "errors");
+		if (dryRun) {
+			subjects.stream().filter(this::isDue).forEachOrdered((one) -> save(one, true));
+		}
+		else {
+			saveAll(subjects, errors, clock);
+		}
 		errors.forEach(this.output::error);
 		this.problems.forEach(this.output::error);
-		this.table.print(this.output.out());
+		Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
+		this.results.forEach(
+				(subject, row) -> table.row(subject.kind(), subject.fullName(), row.result(), row.size(), row.file()));
+		table.print(this.output.out());
 		List<BackupSubject> all = List.copyOf(this.results.keySet());
-		List<BackupSubject> lacking = all.stream().filter((one) -> !COMPLETE.equals(this.results.get(one))).toList();
+		List<BackupSubject> lacking = all.stream().filter((one) -> !isComplete(one)).toList();
 		this.output
 			.say((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
 					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
 		return new Result((errors.isEmpty() && lacking.isEmpty() && this.problems.isEmpty()) ? ExitStatus.SUCCESS
-				: this.results.values().stream().allMatch(FAILED::equals) ? ExitStatus.FAILED : ExitStatus.PARTIAL, all,
-				lacking, errors, this.problems);
+				: this.results.values().stream().map(Row::result).allMatch(FAILED::equals) ? ExitStatus.FAILED
+						: ExitStatus.PARTIAL,
+				all, lacking, errors, this.problems);
 	}
 
-	private String save(BackupSubject subject, boolean dryRun) {
+	private JsonNode list() {
+		return this.node.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
+				"cannot list what to back up: upgrade it first");
+	}
+
+	/** Begins with the administrators' projects, because users can delay all others. */
+	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
+		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
+		BusyWait busy = new BusyWait(this::list, (one) -> save(one, false), this::isComplete, clock, this.output);
+		Predicate<BackupSubject> isFirst = (one) -> one.isProject() && one.owner().isEmpty();
+		subjects.stream().filter(isFirst).filter(this::isDue).forEachOrdered(busy::attempt);
+		List<BackupSubject> rest = subjects.stream()
+			.filter(isFirst.negate())
+			.sorted(Comparator.comparing(BackupSubject::isProject))
+			.toList();
+		if (busy.hasAny() || !rest.isEmpty()) {
+			this.destination.beforeDelays(subjects, errors.isEmpty());
+		}
+		rest.stream().filter(this::isDue).forEachOrdered(busy::attempt);
+		busy.finish();
+	}
+
+	private void keep(StoredBackup recent) {
+		BackupSubject subject = recent.subject();
+		this.output.say("Another run has just saved " + subject.fullName() + ".");
+		new BackupContents(recent).volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume));
+		this.results.put(subject,
+				new Row(COMPLETE, TextFormat.memory(recent.size()), this.destination.fileOf(subject)));
+	}
+
+	/** The backup of a volume has all volumes of its containers. */
+	private boolean isDue(BackupSubject subject) {
+		return !isComplete(subject)
+				&& !(subject.kind().equals("volume") && this.saved.contains(subject.from() + "/" + subject.name()));
+	}
+
+	private boolean isComplete(BackupSubject subject) {
+		Row row = this.results.get(subject);
+		return row != null && row.result().equals(COMPLETE);
+	}
+
+	private void save(BackupSubject subject, boolean dryRun) {
 		if (!dryRun) {
 			this.destination.checkOpen();
 		}
@@ -103,14 +149,11 @@ final class BackupSeries {
 			if (archive.errors().isEmpty()) {
 				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
 			}
-			this.table.row(subject.kind(), name, result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()),
-					file);
-			return result;
+			this.results.put(subject, new Row(result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()), file));
 		}
 		catch (CommandException ex) {
 			this.output.error(name + ": " + ex.getMessage());
-			this.table.row(subject.kind(), name, FAILED, Listing.NONE, Listing.NONE);
-			return FAILED;
+			this.results.putIfAbsent(subject, new Row(FAILED, Listing.NONE, Listing.NONE));
 		}
 	}
 
@@ -123,11 +166,26 @@ final class BackupSeries {
 		return this.withMode.apply(path).with("empty", true);
 	}
 
+	private record Row(String result, String size, String file) {
+	}
+
 	/** Where the archives go. */
 	interface Destination {
 
 		/** Fails if it takes no further archive, which ends the series. */
 		default void checkOpen() {
+		}
+
+		/** Finds a complete backup that makes a new one needless. */
+		default Optional<StoredBackup> findRecent(BackupSubject subject) {
+			return Optional.empty();
+		}
+
+		/**
+		 * Runs before the data of users, and before the wait for busy projects.
+		 * @param areAll whether the list of subjects lacks none
+		 */
+		default void beforeDelays(List<BackupSubject> subjects, boolean areAll) {
 		}
 
 		String fileOf(BackupSubject subject);

@@ -101,8 +101,12 @@ public final class BackupsCommand implements Callable<Integer> {
 			.ifPresent((folder) -> this.parent.err()
 				.printNow(
 						"Warning: " + folder + " is lost with this host, unless it is mounted from another machine."));
-		say(settings.has(JobSettings.LIVE) ? "Containers keep running, so give each database its backup label."
-				: "A container that writes to data stops during its backup, unless it is a database with a backup label: 'dockermod backup PROJECT --stop --dry-run -o .' names them.");
+		if (settings.has(JobSettings.LIVE)) {
+			say("Containers keep running, so give each database its backup label.");
+		}
+		else {
+			new NightlyStops(client, new BackupOutput(this.parent.out(), this.parent.err())).print();
+		}
 		return say(new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, true)
 				? "This host backs up the cluster each night at 03:00. To make the first backup now, run 'dockermod backups run'."
 				: "This host has no timer of the package, so let cron run 'dockermod backups run --unless-done' each night.");
@@ -156,7 +160,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	@Command(
 			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options override those of the setup.")
 	int run(@Mixin JobOptions options, @Option(names = "--unless-done",
-			description = "Do nothing if a run, as on a second host, has saved everything within the last 30 minutes") boolean unlessDone) {
+			description = "Skip what another run, as on a second host, has saved within the last 30 minutes") boolean unlessDone) {
 		NightlyJob job = new NightlyJob(new NightlyClient(this.parent::node), options.addTo(settings()),
 				this.parent.environment(), new BackupOutput(this.parent.out(), this.parent.err()));
 		return options.dryRun ? job.preview() : job.run(unlessDone);

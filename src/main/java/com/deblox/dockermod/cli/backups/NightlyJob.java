@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
@@ -42,9 +41,15 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	private final List<StoredBackup> stored = new ArrayList<>();
 
-	private final List<String> errors = new ArrayList<>();
+	private final Set<String> errors = new LinkedHashSet<>();
 
 	private String cluster = "";
+
+	/** The snapshots of earlier runs, the oldest first. */
+	private List<StoredBackup> before = List.of();
+
+	/** Those that this run need not repeat. */
+	private List<StoredBackup> recent = List.of();
 
 	NightlyJob(NightlyClient client, JobSettings settings, CliEnvironment environment, BackupOutput output) {
 		this.client = client;
@@ -67,16 +72,17 @@ final class NightlyJob implements BackupSeries.Destination {
 		Instant since = unlessDone ? this.clock.instant().minus(RECENT) : Instant.MAX;
 		return this.lease.holdDuring(() -> {
 			try {
-				List<StoredBackup> before = ownSnapshots();
+				this.before = ownSnapshots();
 				// a snapshot from a clock that was wrong must not end all later backups
 				Instant until = this.clock.instant().plus(RECENT);
-				if (before.stream()
-					.anyMatch((one) -> one.tags().contains(StoredBackup.ALL) && one.time().isAfter(since)
-							&& one.time().isBefore(until))) {
+				this.recent = this.before.stream()
+					.filter((one) -> one.isComplete() && one.time().isAfter(since) && one.time().isBefore(until))
+					.toList();
+				if (this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
 					this.output.say("Another run has just saved everything in " + this.repository + ".");
 					return ExitStatus.SUCCESS;
 				}
-				return save(before);
+				return save();
 			}
 			catch (CommandException ex) {
 				attempt("The cluster does not know of this failure", () -> this.client.reportNight(ex.getMessage()));
@@ -92,15 +98,20 @@ final class NightlyJob implements BackupSeries.Destination {
 		return snapshots;
 	}
 
-	private int save(List<StoredBackup> before) {
+	private int save() {
 		this.cluster = this.client.expect(true);
 		step("The copy of an earlier try is not removed", this.client::removeCopies);
 		this.repository.awaitUnlocked();
 		BackupSeries.Result series = series(false);
 		this.errors.addAll(series.errors());
-		if (!series.lacking().isEmpty()) {
-			this.errors.add("No complete backup was made of "
-					+ series.lacking().stream().map(BackupSubject::fullName).collect(Collectors.joining(", ")));
+		// the project of a user has a problem of its own, which that user sees
+		List<String> lacking = series.lacking()
+			.stream()
+			.filter((one) -> one.owner().isEmpty())
+			.map(BackupSubject::fullName)
+			.toList();
+		if (!lacking.isEmpty()) {
+			this.errors.add("No complete backup was made of " + String.join(", ", lacking));
 		}
 		List<BackupSubject> awaited = this.client.awaited();
 		awaited.forEach((one) -> fail(
@@ -108,69 +119,79 @@ final class NightlyJob implements BackupSeries.Destination {
 						+ RecoveryPlan.skipOption(one) + " to give it up"));
 		// the try of a new, empty project of that name must not count as its restore
 		List<StoredBackup> complete = this.stored.stream()
-			.filter((one) -> one.isComplete() && !awaited.contains(one.subject()))
+			.filter((one) -> one.isComplete() && !one.subject().equals(StoredBackup.CLUSTER)
+					&& !awaited.contains(one.subject()))
 			.toList();
-		step("The cluster's secrets, tokens and certificates are not saved",
-				() -> saveCluster(series, awaited, before));
+		step("The cluster's secrets, tokens and certificates are not saved", () -> {
+			saveCluster(series.subjects(), series.errors().isEmpty(), series.lacking().isEmpty());
+			this.output.say("The cluster's secrets, tokens and certificates are saved in " + this.repository + ".");
+		});
 		// only now, because they are no reason for a second host to repeat the night
 		this.errors.addAll(series.problems());
-		step("The old backups are not removed", () -> tidy(before));
+		step("The old backups are not removed", this::tidy);
 		step("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);
 		this.client.reportNight(String.join(". ", this.errors));
 		boolean haveWorked = !this.settings.has(JobSettings.TRY)
 				|| new BackupTries(this.client, this.repository, this.lease, this.output).run(complete);
-		return (this.errors.isEmpty() && haveWorked) ? ExitStatus.SUCCESS
+		return (this.errors.isEmpty() && series.lacking().isEmpty() && haveWorked) ? ExitStatus.SUCCESS
 				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
 	}
 
-	private void tidy(List<StoredBackup> before) {
+	private void tidy() {
 		if (this.repository.isAppendOnly(this.stored)) {
 			this.output.warning(this.repository
 					+ " is append-only, so all old backups stay. To remove them, let the storage allow deletions during one 'dockermod backups run'.");
 		}
 		else {
-			this.repository.tidy(before);
+			// the last part of the cluster replaces the early one
+			this.stored.reversed()
+				.stream()
+				.filter((one) -> one.subject().equals(StoredBackup.CLUSTER))
+				.skip(1)
+				.forEach((early) -> this.repository.runAlone("forget", early.id()));
+			this.repository.tidy(this.before);
 		}
 	}
 
 	private BackupSeries.Result series(boolean dryRun) {
 		return new BackupSeries(this.client.node(), this.output,
 				(path) -> path.with(this.settings.has(JobSettings.LIVE) ? "live" : "stop", true), this)
-			.run(dryRun);
+			.run(dryRun, this.clock);
 	}
 
-	private void saveCluster(BackupSeries.Result series, List<BackupSubject> awaited, List<StoredBackup> before) {
-		Set<BackupSubject> subjects = new LinkedHashSet<>(series.subjects());
+	private void saveCluster(List<BackupSubject> present, boolean areAll, boolean areSaved) {
+		List<BackupSubject> awaited = this.client.awaited();
+		Set<BackupSubject> subjects = new LinkedHashSet<>(present);
 		subjects.addAll(awaited);
-		ClusterBackup last = before.reversed()
+		ClusterBackup last = this.before.reversed()
 			.stream()
 			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
 			.findFirst()
 			.flatMap(this::read)
 			.orElse(null);
-		if (last != null && !series.errors().isEmpty()) {
+		if (last != null && !areAll) {
 			// the projects of a lost host still belong to the cluster
 			subjects.addAll(last.subjects());
 		}
 		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster)) {
 			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
 			Stream.ofNullable(last)
-				.flatMap((one) -> one.lostWithHosts(now, series.subjects()))
+				.flatMap((one) -> one.lostWithHosts(now, present))
 				.filter((one) -> !awaited.contains(one))
 				.forEach((one) -> fail("The " + one.kind() + " " + one.fullName()
 						+ " has gone with its host: if you need it, run 'dockermod restore " + one.name()
 						+ " --at latest --folders'"));
 			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
-			upload.commit(Stream.concat(this.errors.isEmpty() ? Stream.of(StoredBackup.COMPLETE, StoredBackup.ALL)
-					: Stream.of(StoredBackup.COMPLETE), this.settings.tags(before))
+			upload.commit(Stream
+				.concat((areSaved && this.errors.isEmpty()) ? Stream.of(StoredBackup.COMPLETE, StoredBackup.ALL)
+						: Stream.of(StoredBackup.COMPLETE), this.settings.tags(this.before))
 				.toList());
 			this.stored.add(upload.stored());
 		}
 		catch (IOException ex) {
 			throw Repository.failure(ex);
 		}
-		this.output.say("The cluster's secrets, tokens and certificates are saved in " + this.repository + ".");
 	}
 
 	/** A damaged snapshot must not keep the next one from being made. */
@@ -199,13 +220,26 @@ final class NightlyJob implements BackupSeries.Destination {
 	}
 
 	private void fail(String error) {
-		this.errors.add(error);
-		this.output.error(error);
+		if (this.errors.add(error)) {
+			this.output.error(error);
+		}
 	}
 
 	@Override
 	public void checkOpen() {
 		this.lease.confirm();
+	}
+
+	@Override
+	public Optional<StoredBackup> findRecent(BackupSubject subject) {
+		return this.recent.reversed().stream().filter((one) -> one.subject().equals(subject)).findFirst();
+	}
+
+	/** The job saves this part again at its end, with the secrets of all archives. */
+	@Override
+	public void beforeDelays(List<BackupSubject> subjects, boolean areAll) {
+		step("The cluster's secrets, tokens and certificates are not saved",
+				() -> saveCluster(subjects, areAll, false));
 	}
 
 	@Override

@@ -40,6 +40,9 @@ public enum Capability {
 	/** It tries a nightly backup, and removes the copy of a job that has died. */
 	BACKUP_TRIES,
 
+	/** It knows the word {@code live} in the backup label. */
+	LIVE_BACKUPS,
+
 	/** It recognizes an image in whichever order a daemon writes its keys. */
 	IMAGE_SPELLINGS,
 

@@ -115,13 +115,12 @@ public record Project(List<ContainerDetails> containers) {
 
 	/**
 	 * Refuses to stop and start a container that would then do its work a second time.
-	 * @param remedy a further way out, after a comma, or an empty string
 	 */
-	public void checkRestartable(ContainerDetails container, String remedy) {
+	public void checkRestartable(ContainerDetails container) {
 		if (container.isRunningOrRestarting() && (isOneOff(container) || isJob(container))) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					container.name() + " is " + (isOneOff(container) ? "a one-off command" : "a job")
-							+ " of compose, and would start again from its beginning: wait for its end" + remedy);
+							+ " of compose, and would start again from its beginning: wait for its end");
 		}
 	}
 
@@ -153,12 +152,7 @@ public record Project(List<ContainerDetails> containers) {
 	 */
 	public Optional<String> describeNewAddress(ContainerDetails before, ContainerDetails now,
 			Predicate<ContainerDetails> staysUp) {
-		boolean isNew = before.hasProcess() && now.hasProcess()
-				&& before.networks()
-					.anyMatch((network) -> !before.endpoints()
-						.path(network)
-						.path("IPAddress")
-						.equals(now.endpoints().path(network).path("IPAddress")));
+		boolean isNew = hasNewAddress(before, now);
 		List<String> clients = this.containers.stream()
 			.filter((other) -> isNew && other.hasProcess() && follows(other, before) && staysUp.test(other))
 			.map(DockerObject::name)
@@ -167,6 +161,11 @@ public record Project(List<ContainerDetails> containers) {
 				: Optional.of(before.name() + " has another address now. If " + String.join(" or ", clients)
 						+ " looks its name up only once, as nginx does, restart that container. "
 						+ "In the compose file, 'restart: true' under depends_on does so after each update.");
+	}
+
+	public static boolean hasNewAddress(ContainerDetails before, ContainerDetails now) {
+		return before.hasProcess() && now.hasProcess() && before.networks()
+			.anyMatch((network) -> !before.endpoint(network).address().equals(now.endpoint(network).address()));
 	}
 
 }

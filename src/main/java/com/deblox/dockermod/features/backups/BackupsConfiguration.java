@@ -10,6 +10,7 @@ import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.DataSwap;
+import com.deblox.dockermod.features.backups.journal.StaleProxies;
 import com.deblox.dockermod.features.backups.records.BackupRecord;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.backups.records.BackupSubjects;
@@ -29,8 +30,10 @@ import com.deblox.dockermod.features.backups.save.BackupPlanner;
 import com.deblox.dockermod.features.backups.save.BackupSequence;
 import com.deblox.dockermod.features.backups.save.Backups;
 import com.deblox.dockermod.features.backups.save.ExpectedData;
+import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -43,7 +46,7 @@ import org.springframework.context.annotation.Import;
 		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
 		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,
 		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, FormerManifest.class, DumpLoader.class,
-		BackupLabelCheck.class })
+		BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })
 class BackupsConfiguration {
 
 	@Bean

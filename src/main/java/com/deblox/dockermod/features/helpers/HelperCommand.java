@@ -29,11 +29,12 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.storage.FullDisk;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.core.io.ClassPathResource;
 
 /**
  * One command of {@code copy.sh} that runs in a helper, or a command that a label names
@@ -60,6 +61,8 @@ public final class HelperCommand extends ProducedStream {
 	private static final int LONGEST_TEXT = 1024 * 1024;
 
 	private static final int LONGEST_ERROR = 600;
+
+	private static final int KILLED = 137;
 
 	private static final int PIECE = 64 * 1024;
 
@@ -294,8 +297,9 @@ public final class HelperCommand extends ProducedStream {
 		if (code != 0) {
 			String error = this.errors.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s*\n", "; ");
 			if (this.title != null) {
-				throw DataHost
-					.refusal(this.title + " ended with exit code " + code + (error.isEmpty() ? "" : ": " + error));
+				throw DataHost.refusal(this.title + " ended with exit code " + code
+						+ ((code == KILLED) ? " (it was killed: raise the container's memory limit if it has one)" : "")
+						+ (error.isEmpty() ? "" : ": " + error));
 			}
 			String message = "The copy failed on " + this.host.name() + ": "
 					+ (error.isEmpty() ? "its helper ended with exit code " + code : error);

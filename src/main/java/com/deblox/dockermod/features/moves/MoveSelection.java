@@ -253,7 +253,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	void checkMovable() {
 		for (ContainerDetails container : this.containers) {
 			String name = container.name();
-			new Project(this.containers).checkRestartable(container, "");
+			new Project(this.containers).checkRestartable(container);
 			if (container.hasAutoRemove()) {
 				throw DataHost.refusal(name + " was started with --rm, so Docker removes it when it stops, "
 						+ "and nothing could roll back the move: run it again without --rm");

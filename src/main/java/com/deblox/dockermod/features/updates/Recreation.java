@@ -117,7 +117,7 @@ final class Recreation {
 
 	private static void check(ContainerDetails old) {
 		String name = old.name();
-		new Project(List.of()).checkRestartable(old, "");
+		new Project(List.of()).checkRestartable(old);
 		if (old.hasAutoRemove()) {
 			throw new DaemonError(CONFLICT, name
 					+ " was started with --rm, so Docker removes it when it stops, and nothing could roll back an update: run it again instead");

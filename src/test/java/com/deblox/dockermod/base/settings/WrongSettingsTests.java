@@ -108,6 +108,7 @@ class WrongSettingsTests {
 			dockermod.limits.groups | x | is x: use names, each with a value
 			dockermod.backups.max-age | 26 | is out of range: use a time from 1m to 3650d, such as 26h
 			dockermod.backups.dump-time | 0s | is out of range: use a time from 1m to 3650d, such as 26h
+			dockermod.backups.stop-time | 0s | is out of range: use a time from 1m to 3650d, such as 26h
 			dockermod.ingress.image | a b | is 'a b': use the name of an image, as in traefik:v3.7
 			dockermod.ingress.acme-directory | http://ca.invalid | is http://ca.invalid: use an address that starts with https://
 			dockermod.ingress.check-dns | some | is some: use true or false

@@ -37,6 +37,10 @@ final class FakeBackupCluster implements AutoCloseable {
 	/** The projects whose archives lack data. */
 	final Set<String> incomplete = new CopyOnWriteArraySet<>();
 
+	final Set<String> changing = new CopyOnWriteArraySet<>();
+
+	final Set<String> withCommands = new CopyOnWriteArraySet<>();
+
 	/** Further fields of each manifest. */
 	final ObjectNode fields = JsonMapper.shared().createObjectNode();
 
@@ -71,8 +75,10 @@ final class FakeBackupCluster implements AutoCloseable {
 		this.host = host;
 		serveObjects();
 		serveRecords();
-		on("/cluster/backups", (call) -> call.method().equals("GET")
-				? Map.of("subjects", subjects(this.projects.keySet())) : save(call.text("project")));
+		on("/cluster/backups",
+				(call) -> call.method().equals("GET") ? Map.of("subjects", subjects(this.projects.keySet()), "changing",
+						subjects(this.changing), "withCommands", subjects(this.withCommands))
+						: save(call.text("project")));
 		on("/cluster/backups/restore", this::restore);
 		on("/cluster/backups/result", (call) -> this.steps
 			.add((call.query("error").isEmpty() ? "confirm " : "miss ") + call.text("project")));
@@ -168,7 +174,9 @@ final class FakeBackupCluster implements AutoCloseable {
 	}
 
 	private static List<Map<String, String>> subjects(Set<String> projects) {
-		return projects.stream().map((name) -> Map.of("kind", "project", "name", name)).toList();
+		return projects.stream()
+			.map((name) -> Map.of("kind", "project", "name", name, "owner", name.equals("anns") ? "ann" : ""))
+			.toList();
 	}
 
 	private void on(String path, Route route) {

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import com.deblox.dockermod.cli.CommandResult;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +82,50 @@ class NightlyJobTests {
 		assertThat(this.cluster.nights).singleElement()
 			.asString()
 			.contains("No complete backup was made of blog, shop", "The old backups are not removed");
+	}
+
+	@Test
+	void secondJobRepeatsOnlyWhatHasFailed() {
+		this.cluster.refused.add("shop");
+		this.host.run(4, "backups run --unless-done");
+		this.cluster.refused.clear();
+		assertThat(this.host.run(0, "backups run --unless-done")).contains("just saved wiki", "2 of 2");
+		assertThat(this.cluster.steps).containsOnlyOnce("save wiki", "save shop");
+		assertThat(this.cluster.nights).endsWith("");
+	}
+
+	@Test
+	void projectOfAUserComesAfterTheClusterAndDoesNotFailItsNight() throws IOException {
+		this.cluster.projects.put("anns", "posts");
+		this.cluster.incomplete.add("anns");
+		this.host.run(4, "backups run");
+		assertThat(this.host.resticCalls()).filteredOn((call) -> call.startsWith("backup"))
+			.map((call) -> call.split(" ", -1)[4])
+			.containsExactly("shop.tar", "wiki.tar", "cluster.json", "anns~ann.tar", "cluster.json");
+		assertThat(this.host.backups()).containsOnlyOnce("cluster,complete,-");
+		assertThat(this.cluster.nights).containsExactly("");
+		this.host.run(4, "backups run --unless-done");
+	}
+
+	@Test
+	void jobReturnsAfterADeployAndAfterACommandThatHasSpoiledItsBackup() {
+		this.cluster.changing.add("shop");
+		this.cluster.withCommands.add("wiki");
+		this.cluster.incomplete.add("wiki");
+		after("save wiki", () -> List.of(this.cluster.changing, this.cluster.withCommands, this.cluster.incomplete)
+			.forEach(Set::clear));
+		assertThat(this.host.run(0, "backups run")).contains("Waiting for shop", "2 of 2");
+		assertThat(this.cluster.steps).containsExactly("save wiki", "save wiki", "confirm wiki", "save shop",
+				"confirm shop");
+	}
+
+	@Test
+	void projectThatStaysBusyFailsAfterTheWait() {
+		this.cluster.changing.add("shop");
+		this.cluster.refused.add("shop");
+		after("confirm wiki", () -> this.host.now = this.host.now
+			.plusSeconds(this.cluster.node.requests.getLast().equals("GET /cluster/backups") ? 1800 : 0));
+		assertThat(this.host.run(4, "backups run")).contains("Waiting for shop", "shop is refused", "1 of 2");
 	}
 
 	@Test

@@ -55,9 +55,9 @@ class ProjectTests {
 
 	@Test
 	void checkRestartableRefusesOnlyAJobThatRuns() {
-		this.project.containers().forEach((one) -> this.project.checkRestartable(one, ""));
+		this.project.containers().forEach(this.project::checkRestartable);
 		assertThatExceptionOfType(EngineException.class)
-			.isThrownBy(() -> this.project.checkRestartable(container("migrate", "", "running"), ""))
+			.isThrownBy(() -> this.project.checkRestartable(container("migrate", "", "running")))
 			.withMessageContaining("migrate is a job");
 	}
 

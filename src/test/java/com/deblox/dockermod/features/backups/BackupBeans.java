@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
+
 import org.springframework.beans.BeanUtils;
 
 import static org.mockito.Mockito.mock;
@@ -17,7 +18,8 @@ import static org.mockito.Mockito.mock;
  */
 public final class BackupBeans {
 
-	private final List<Object> beans = new ArrayList<>(List.of(new BackupProperties(null, Duration.ofHours(1))));
+	private final List<Object> beans = new ArrayList<>(
+			List.of(new BackupProperties(null, Duration.ofHours(1), Duration.ofHours(1))));
 
 	public BackupBeans(Object... given) {
 		this.beans.addAll(List.of(given));

@@ -48,9 +48,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.util.function.ThrowingSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -332,7 +333,7 @@ class BackupJournalsTests {
 			MoveSelection selection = MoveSelection.ofBackup(self(),
 					new MoveOrder("project", "shop", null, null, null, List.of(), false));
 			return new BackupPlan(selection, List.of(), FolderSelector.ofBackup(selection, null), DiskSurvey.EMPTY,
-					List.of(), List.of(), List.of(), List.of());
+					List.of(), List.of(), List.of(), List.of(), List.of());
 		}
 
 		byte[] backUp(BackupPlan plan) {

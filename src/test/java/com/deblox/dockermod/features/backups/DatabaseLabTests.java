@@ -82,7 +82,7 @@ class DatabaseLabTests extends LabTests {
 			.lines()).containsExactly("POINT(3 4)", "77", "3", "key");
 		assertThat(sh("bank-db-1", psql + "-c 'TABLE pg_replication_slots'")).isEmpty();
 		sh("bank-db-1", "ln -s /password $PGDATA/server.key");
-		assertThat(dockermod(3, "backup", "bank", "-o", tar() + ".2").err()).contains("server.key: use a dump");
+		assertThat(dockermod(4, "backup", "bank", "-o", tar() + ".2").err()).contains("server.key: use a dump");
 	}
 
 	@Test
@@ -91,6 +91,46 @@ class DatabaseLabTests extends LabTests {
 		checkServer("mariadb", "mariadb:11", "healthcheck.sh --connect --innodb_initialized", "DO 0");
 		sh("try-db-1", "healthcheck.sh --connect --innodb_initialized");
 		assertThat(sh("bank-db-1", "ls /tmp")).doesNotContain("dockermod");
+	}
+
+	@Test
+	void mariadbWithLittleMemoryLeftIsSavedAndSurvives() throws IOException {
+		load("mariadb", "mariadb:11");
+		deploy("""
+				services:
+				  db:
+				    image: mariadb:11
+				    mem_limit: 256m
+				    memswap_limit: 256m
+				    environment: {MYSQL_ROOT_PASSWORD_FILE: /password, MYSQL_DATABASE: bank}
+				    volumes: [data:/var/lib/mysql, FILES]
+				    healthcheck: {test: healthcheck.sh --connect --innodb_initialized, interval: 3s, start_period: 3m}
+				    labels: {dockermod.backup: mariadb}
+				volumes: {data: {}}
+				""", "DO 0;");
+		sql("mariadb", "bank", "CREATE TABLE t AS SELECT seq, repeat('x', 1000) v FROM seq_1_to_160000");
+		backUpAndTry();
+		assertThat(List.of("bank", "try")).map((project) -> sql("mariadb", project, "SELECT count(*) FROM t"))
+			.containsOnly("160000");
+		assertThat(MoveLab.onDaemon("node1", "inspect -f {{.HostConfig.Memory}},{{.State.OOMKilled}} bank-db-1"))
+			.isEqualTo("268435456,false");
+	}
+
+	@Test
+	void dumpThatExhaustsTheMemoryDiesInPlaceOfItsLargerServer() throws IOException {
+		deploy("""
+				services:
+				  db:
+				    image: busybox
+				    command: sh -c 'dd if=/dev/zero bs=40M | sleep 100000'
+				    stop_signal: KILL
+				    healthcheck: {test: pidof dd, interval: 1s}
+				    mem_limit: 64m
+				    memswap_limit: 64m
+				    labels: {dockermod.backup.dump: dd if=/dev/zero bs=30M count=1, dockermod.backup.load: cat}
+				""", "");
+		assertThat(dockermod(4, "backup", "bank", "-o", tar()).err()).contains("exit code 137", "memory limit");
+		sh("bank-db-1", "pidof dd");
 	}
 
 	@Test
@@ -138,7 +178,7 @@ class DatabaseLabTests extends LabTests {
 	void sqliteKeepsItsJournalsRowsAndItsAttachmentsInAnImageWithoutTheTool() throws IOException {
 		deploy("services: {app: {%s, volumes: ['data:/data'], labels: {dockermod.backup: 'sqlite:/data/app.db'}}}\nvolumes: {data: {}}"
 			.formatted(IDLE), "");
-		assertThat(dockermod(3, "backup", "bank", "-o", tar()).err()).contains("app.db does not exist");
+		assertThat(dockermod(4, "backup", "bank", "-o", tar() + ".2").err()).contains("app.db does not exist");
 		Path data = Files.createDirectory(this.folder.resolve("data"));
 		Lab.execute(List.of("sqlite3", data + "/app.db", ".dbconfig no_ckpt_on_close on",
 				"PRAGMA journal_mode = wal; CREATE TABLE t AS SELECT 'row'"));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.util.FileSystemUtils;
 
 import static com.deblox.dockermod.lab.OverlayLab.docker;
@@ -138,7 +139,7 @@ class DumpLabTests extends LabTests {
 		String all = this.folder.resolve("all").toString();
 		Dockermod failed = dockermod(4, "backup", "--all", "-o", all);
 		assertThat(failed.err()).contains("The dump of books-db-1 ended with exit code 1", "/data/rows");
-		assertThat(failed.out()).containsPattern("books +failed").containsPattern("loose on node2 +complete");
+		assertThat(failed.out()).containsPattern("books +incomplete").containsPattern("loose on node2 +complete");
 		await(30).until(() -> node3.send("GET", "/cluster/problems").text().contains("books has a failed backup"));
 		sh("books-db-1", "echo rows >/data/rows; echo cache >/data/cache; echo kept >/conf/file");
 		dockermod(0, "backup", "books", "-o", tar());
@@ -201,7 +202,7 @@ class DumpLabTests extends LabTests {
 				  db: {%s, volumes: ['./conf:/d'], labels: {dockermod.backup.dump: cat /d/rows, dockermod.backup.load: 'cat >/d/rows'%s}}
 				""";
 		deploy(compose.formatted(IDLE, ", dockermod.backup.replaces: /e"));
-		assertThat(dockermod(1, "backup", "books", "--stop", "-o", tar()).err()).contains("in one of [/d]");
+		assertThat(dockermod(4, "backup", "books", "--stop", "-o", tar() + ".1").err()).contains("in one of [/d]");
 		Path books = MoveLab.project(this.folder, "books", compose.formatted(IDLE, ", dockermod.backup.replaces: /d"));
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", books.toString());
 		sh("books-db-1", "mkfifo /d/rows");
@@ -209,7 +210,7 @@ class DumpLabTests extends LabTests {
 		CompletableFuture<Dockermod> first = CompletableFuture
 			.supplyAsync(() -> Dockermod.run(node1, "backup", "books", "-o", tar()), Thread::startVirtualThread);
 		await(60).until(() -> sh("books-db-1", "ps").contains("cat /d/rows"));
-		assertThat(dockermod(1, "backup", "books", "-o", tar() + ".2").err()).contains("An earlier dump still runs");
+		assertThat(dockermod(4, "backup", "books", "-o", tar() + ".2").err()).contains("An earlier dump still runs");
 		assertThat(dockermod(0, "problems").out()).containsPattern("backup-failed +books .*An earlier dump");
 		sh("books-db-1", "echo rows >/d/rows");
 		assertThat(first).succeedsWithin(Duration.ofMinutes(2)).matches((backup) -> backup.status() == 0);

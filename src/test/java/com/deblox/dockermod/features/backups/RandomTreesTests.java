@@ -55,7 +55,7 @@ class RandomTreesTests {
 			OddFiles.makeRandom(Files.createDirectories(this.folder.resolve("source/" + tree)),
 					seed + TREES.indexOf(tree));
 		}
-		assertThat(run("at source backup final {} '' \"${trees[@]}\" >part.tar; at source faults")).as("seed %d", seed)
+		assertThat(run("at source backup {} '' \"${trees[@]}\" >part.tar; at source faults")).as("seed %d", seed)
 			.isEmpty();
 		try (InputStream part = Files.newInputStream(this.folder.resolve("part.tar"));
 				InputStream merged = new MergedBackup(

@@ -66,16 +66,16 @@ class ReleasedBackupsTests {
 					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
 			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection, null),
-					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of())
+					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of(), List.of())
 				.manifest(new NodeName("node1"))
 				.json();
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());
 			Files.createDirectories(folder.resolve(bound.tree()));
-			assertThat(run(folder, "copy backup final \"$@\" | tar -t", today.toString(), "",
-					HostVolumes.tree("shop_data"), bound.tree()))
+			assertThat(run(folder, "copy backup \"$@\" | tar -t", today.toString(), "", HostVolumes.tree("shop_data"),
+					bound.tree()))
 				.isEqualTo(run(folder, "tar -tzf \"$1\"", backup.toAbsolutePath().toString()));
-			Released.pin("backup.tar.gz", (file) -> run(folder, "copy backup final \"${@:2}\" | gzip >\"$1\"",
+			Released.pin("backup.tar.gz", (file) -> run(folder, "copy backup \"${@:2}\" | gzip >\"$1\"",
 					file.toString(), today.toString(), "", HostVolumes.tree("shop_data"), bound.tree()));
 		}
 	}

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.util.FileSystemUtils;
 
 import static com.deblox.dockermod.lab.OverlayLab.done;
@@ -51,7 +52,7 @@ class CopyScriptTests {
 	private static final String BACKUP = """
 			cd source
 			copy() { TMPDIR=../lists bash "$SCRIPT" "$@"; }
-			backup() { copy backup "$1" {} "$2" volumes/one folders/shop '-folders/shop/cache[1]'; }
+			backup() { copy backup {} "$1" volumes/one folders/shop '-folders/shop/cache[1]'; }
 			files() { tar -t <"$1" | sed '/[/]$/d' | LC_ALL=C sort; }
 			""";
 
@@ -163,15 +164,14 @@ class CopyScriptTests {
 	@ValueSource(strings = { "folders/shop/shop.tar", "folders/shop/a\\b*\n[c]", "volumes/one/any name" })
 	void backupLeavesOutOnlyItsOwnOutput(String name) throws Exception {
 		Path output = Files.createFile(createShop().resolve(name));
-		assertThat(run(
-				BACKUP + "backup final '%s' >'%s'; copy faults; files '%2$s'".formatted(FileIdentity.of(output), name))
+		assertThat(run(BACKUP + "backup '%s' >'%s'; copy faults; files '%2$s'".formatted(FileIdentity.of(output), name))
 			.lines()).containsExactlyElementsOf(SHOP);
 	}
 
 	@Test
 	void backupKeepsAFileWithTheInodeOfAnOutputOnAnotherMachine() throws Exception {
 		String identity = String.valueOf(FileIdentity.of(createShop().resolve("folders/shop/bank.gpg")));
-		assertThat(run(BACKUP + "backup final %s >../tar; copy faults; files ../tar"
+		assertThat(run(BACKUP + "backup %s >../tar; copy faults; files ../tar"
 			.formatted(new UUID(0, 0) + identity.substring(identity.indexOf(':')))).lines())
 			.containsExactlyElementsOf(SHOP);
 	}
@@ -179,7 +179,7 @@ class CopyScriptTests {
 	@Test
 	void backupThroughAPipeIntoItsFolderEndsAndNamesTheFile() throws Exception {
 		Files.createFile(createShop().resolve("folders/shop/shop.tar"));
-		assertThat(run(BACKUP + "backup final '' | cat >folders/shop/shop.tar; copy faults; copy changes"))
+		assertThat(run(BACKUP + "backup '' | cat >folders/shop/shop.tar; copy faults; copy changes"))
 			.startsWith("These files changed during the backup, so their copies can be incomplete: /shop/shop.tar. ");
 		assertThat(run(BACKUP + "files folders/shop/shop.tar").lines()).containsAll(SHOP)
 			.contains("folders/shop/shop.tar");
@@ -188,14 +188,13 @@ class CopyScriptTests {
 	@Test
 	void liveBackupAcceptsAFileThatGrows() throws Exception {
 		Files.createFile(createShop().resolve("folders/shop/log"));
-		assertThat(run(BACKUP + "backup live '' | cat >folders/shop/log; copy faults")).isEmpty();
+		assertThat(run(BACKUP + "backup '' | cat >folders/shop/log; copy faults")).isEmpty();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "live", "final" })
-	void backupNamesAFileThatTarLeavesOut(String mode) throws Exception {
+	@Test
+	void backupNamesAFileThatTarLeavesOut() throws Exception {
 		createShop();
-		assertThat(run(BACKUP + "TAR_OPTIONS='--exclude=*.gpg' backup " + mode + " '' >../tar; copy faults"))
+		assertThat(run(BACKUP + "TAR_OPTIONS='--exclude=*.gpg' backup '' >../tar; copy faults"))
 			.startsWith("The host has these files, but the archive lacks them: /shop/bank.gpg. ");
 	}
 

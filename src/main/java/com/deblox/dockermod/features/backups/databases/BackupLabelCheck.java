@@ -19,8 +19,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Warns a deploy of the labels for which each backup of its project would be refused. It
- * gives the backup's own rules the container that a service will get.
+ * Warns a deploy of the labels for which each backup of its project would be incomplete.
+ * It gives the backup's own rules the container that a service will get.
  */
 public final class BackupLabelCheck implements FeatureCheck {
 
@@ -28,14 +28,14 @@ public final class BackupLabelCheck implements FeatureCheck {
 	public void checkPlan(Planned deploy) {
 		deploy.model()
 			.allServices()
-			.filter((service) -> has(service, Labels.BACKUP) || has(service, Labels.DUMP))
+			.filter((service) -> namesDatabase(service) || has(service, Labels.DUMP))
 			.forEach((service) -> {
 				ImageDetails image = deploy.images().apply(deploy.model().imageOf(service.name()));
 				try {
 					check(service, image);
 				}
 				catch (EngineException ex) {
-					deploy.findings().warn(ex.getMessage() + ". Until then, each backup of the project fails.");
+					deploy.findings().warn(ex.getMessage() + ". Until then, each backup of the project is incomplete.");
 				}
 			});
 	}
@@ -50,7 +50,7 @@ public final class BackupLabelCheck implements FeatureCheck {
 		ContainerDetails container = containerOf(service, image);
 		// an image that no host has yet can declare any volume
 		boolean knowsMounts = !image.isMissing() && !service.has("volumes_from");
-		if (has(service, Labels.BACKUP)) {
+		if (namesDatabase(service)) {
 			String label = service.label(Labels.BACKUP).strip();
 			Database database = knowsMounts ? Database.parse(label, container) : Database.read(label, container);
 			if (!database.isDumped() && has(service, Labels.DUMP)) {
@@ -65,6 +65,10 @@ public final class BackupLabelCheck implements FeatureCheck {
 		else if (knowsMounts) {
 			DatabasePaths.of(container, image, service.label(Labels.DUMP_REPLACES).strip());
 		}
+	}
+
+	private static boolean namesDatabase(ComposeService service) {
+		return has(service, Labels.BACKUP) && !service.label(Labels.BACKUP).strip().equals(Labels.BACKUP_LIVE);
 	}
 
 	private static boolean has(ComposeService service, String label) {

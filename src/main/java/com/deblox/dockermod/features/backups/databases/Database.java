@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.server.web.BadRequests;
+
 import org.springframework.core.io.ClassPathResource;
 
 /**
@@ -26,7 +27,8 @@ public record Database(Kind kind, List<String> paths) {
 
 	public static Optional<Database> of(ContainerDetails container, DataHost host) {
 		String label = BackupLabels.read(Labels.BACKUP, container, host);
-		return label.isEmpty() ? Optional.empty() : Optional.of(parse(label, container));
+		return (label.isEmpty() || label.equals(Labels.BACKUP_LIVE)) ? Optional.empty()
+				: Optional.of(parse(label, container));
 	}
 
 	/** Returns one of a dump's labels, or else what {@value Labels#BACKUP} stands for. */
@@ -61,7 +63,7 @@ public record Database(Kind kind, List<String> paths) {
 		Kind kind = Stream.of(Kind.values())
 			.filter((one) -> one.word().equals(parts[0]))
 			.findFirst()
-			.orElseThrow(() -> DataHost.refusal(wrong + ": write postgres, mariadb, mysql or sqlite:PATH"));
+			.orElseThrow(() -> DataHost.refusal(wrong + ": write postgres, mariadb, mysql, sqlite:PATH or live"));
 		List<String> paths = (parts.length > 1) ? DatabasePaths.split(parts[1]) : switch (kind) {
 			case POSTGRES -> DatabasePaths.variable(container.config(), DatabasePaths.PGDATA).toList();
 			case MARIADB, MYSQL -> List.of("/var/lib/mysql");

@@ -39,13 +39,17 @@ public record DatabaseCopy(ContainerDetails container, Database database, DumpPl
 					+ ": remove one of them");
 		}
 		if (database.kind() != Database.Kind.SQLITE) {
-			DumpPlan.checkEnded(container, database.saveCommand(), self);
+			DumpPlan.checkEnded(container, commandOf(database, container), self);
 		}
 		List<DumpPlan.Replaced> log = locate(container, DatabasePaths.variable(container.config(), DatabasePaths.WAL)
 			.filter((path) -> database.kind() == Database.Kind.POSTGRES), reports).toList();
 		return locate(container, database.paths().stream(), reports)
 			.filter((place) -> !UnixPaths.isIn(Objects.toString(MovedFolder.pathOfTree(place.tree()), ""), left))
 			.map((place) -> new DatabaseCopy(container, database, place, log));
+	}
+
+	private static String commandOf(Database database, ContainerDetails container) {
+		return "memory_limit=" + container.hostConfig().path("Memory").asLong(0) + "\n" + database.saveCommand();
 	}
 
 	private static Stream<DumpPlan.Replaced> locate(ContainerDetails container, Stream<String> paths,
@@ -80,7 +84,7 @@ public record DatabaseCopy(ContainerDetails container, Database database, DumpPl
 		helper.open(tree, "direct").text();
 		if (this.database.kind() != Database.Kind.SQLITE) {
 			return new HelperCommand(helper.host(), this.container.id(), false,
-					DumpCommands.words(this.database.saveCommand()), title());
+					DumpCommands.words(commandOf(this.database, this.container)), title());
 		}
 		// Few images have sqlite3. Even a reader writes to the index of the journal.
 		HelperContainer.Mount mount = mounts.stream()

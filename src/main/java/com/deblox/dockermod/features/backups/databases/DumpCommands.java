@@ -17,9 +17,11 @@ public final class DumpCommands {
 
 	/**
 	 * Runs a line so that each command in it counts. Otherwise, a failed dump in front of
-	 * a pipe would end with the status 0.
+	 * a pipe would end with the status 0. If the container runs out of memory, the kernel
+	 * kills these commands, and not the server.
 	 */
 	private static final String SHELL = """
+			{ echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
 			for shell in bash sh; do ! $shell -o pipefail -c : </dev/null 2>/dev/null || exec $shell -eo pipefail -c "$0"; done
 			case $0 in *\\|*) echo "This shell cannot tell whether a pipe fails: use an image with bash, or no pipe" >&2; exit 1; esac
 			exec sh -ec "$0\"""";

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -41,10 +42,13 @@ public final class BackupJournals implements Journals {
 
 	private final HoldScopes scopes;
 
+	private final StaleProxies proxies;
+
 	/** The containers that each unfinished backup has started again so far. */
 	private final Map<String, Set<String>> started = new ConcurrentHashMap<>();
 
-	BackupJournals(DataHosts hosts, ToolContainers tools, HoldScopes scopes) {
+	BackupJournals(DataHosts hosts, ToolContainers tools, HoldScopes scopes, StaleProxies proxies) {
+		this.proxies = proxies;
 		this.hosts = hosts;
 		this.tools = tools;
 		this.scopes = scopes;
@@ -80,6 +84,21 @@ public final class BackupJournals implements Journals {
 			retirement.finishStop(container);
 		}
 		settle(work, true, retirement, new ArrayList<>());
+		// the journal does not have the former addresses
+		this.proxies.refresh(StoppedContainers.ids(helper)
+			.stream()
+			.flatMap((id) -> Stream.ofNullable(self.client().find(id)))
+			.toList(), (problem) -> logger.warn("{}", DockerFormat.oneLine(problem)));
+	}
+
+	/** Starts the containers of a backup that goes on, and returns their problems. */
+	public List<String> startEarly(String work) {
+		DataHost self = this.hosts.self(RequestContext.ofNode());
+		List<String> problems = new ArrayList<>();
+		HelperContainer.list(self, Labels.HELPER + "=" + work)
+			.forEach((helper) -> StoppedContainers.start(self, helper, startedBy(work), new Retirement(self.client()),
+					problems::add));
+		return problems;
 	}
 
 	private Set<String> startedBy(String work) {

@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
+import com.deblox.dockermod.core.projects.StaticProxies;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
 
@@ -40,15 +41,23 @@ public final class StoppedContainers {
 	/**
 	 * Returns the label's value for some containers. Docker gives each start the lowest
 	 * free address, so the label sorts independent containers by address, to give them
-	 * their old ones back.
+	 * their old ones back. A proxy comes last, because it does not start without its
+	 * servers.
 	 */
-	public static String label(List<ContainerDetails> containers) {
+	public static String label(DataHost host, List<ContainerDetails> containers) {
 		Project project = new Project(containers.stream()
 			.sorted(Comparator.comparing(StoppedContainers::address,
 					Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())))
 			.toList());
+		StaticProxies proxies = new StaticProxies(host.client());
+		Set<String> late = containers.stream()
+			.filter((one) -> proxies.kindOf(one) != StaticProxies.Kind.UNKNOWN)
+			.flatMap((proxy) -> Stream.concat(Stream.of(proxy), project.after(proxy).stream()))
+			.map(DockerObject::id)
+			.collect(Collectors.toSet());
 		return project.inStartOrder()
 			.stream()
+			.sorted(Comparator.comparing((one) -> late.contains(one.id())))
 			.map((one) -> one.id() + ((one.isWell() && project.isAwaited(one)) ? AWAITED : ""))
 			.collect(Collectors.joining(","));
 	}
@@ -62,8 +71,10 @@ public final class StoppedContainers {
 	 * a new address which its clients may not know.
 	 * @param stopped the containers that the backup has stopped
 	 * @param project these, and the others of their project
+	 * @param refreshed the ids of the proxies that know the new addresses
 	 */
-	public static List<String> check(DataHost host, List<ContainerDetails> stopped, Project project) {
+	public static List<String> check(DataHost host, List<ContainerDetails> stopped, Project project,
+			Set<String> refreshed) {
 		if (stopped.isEmpty()) {
 			return List.of();
 		}
@@ -72,9 +83,18 @@ public final class StoppedContainers {
 		List<String> errors = new ArrayList<>(project.findStopped((one) -> host.client().find(one.id())));
 		Set<String> ids = stopped.stream().map(DockerObject::id).collect(Collectors.toSet());
 		stopped.forEach((before) -> Optional.ofNullable(host.client().find(before.id()))
-			.flatMap((now) -> project.describeNewAddress(before, now, (other) -> !ids.contains(other.id())))
+			.flatMap((now) -> project.describeNewAddress(before, now,
+					(other) -> !ids.contains(other.id()) && !refreshed.contains(other.id())))
 			.ifPresent(errors::add));
 		return errors;
+	}
+
+	/** Inspects those of the stopped containers that run at another address now. */
+	public static List<ContainerDetails> findMoved(DataHost host, List<ContainerDetails> stopped) {
+		return stopped.stream()
+			.flatMap((before) -> Stream.ofNullable(host.client().find(before.id()))
+				.filter((now) -> Project.hasNewAddress(before, now)))
+			.toList();
 	}
 
 	public static void stop(DataHost host, List<ContainerDetails> containers) {

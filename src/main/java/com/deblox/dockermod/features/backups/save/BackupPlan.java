@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -25,6 +26,7 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.backups.databases.DatabaseCopy;
 import com.deblox.dockermod.features.backups.databases.DumpPlan;
@@ -57,9 +59,12 @@ import org.jspecify.annotations.Nullable;
  * @param reports each mount of each container
  * @param dumps the containers that print their data, and keep running
  * @param copies the databases whose files are copied while they run
+ * @param unsaved the ids of the containers whose labels the backup cannot follow. They
+ * keep running
  */
 public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSelector choice, DiskSurvey survey,
-		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps, List<DatabaseCopy> copies) {
+		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps, List<DatabaseCopy> copies,
+		List<String> unsaved) {
 
 	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files) {
 		List<String> errors = new ArrayList<>();
@@ -77,22 +82,47 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 				volumes(selection)
 					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
 				choice, errors::add);
-		List<DumpPlan> dumps = !withDumps ? List.of()
-				: all.containers()
-					.stream()
-					.sorted(Comparator.comparing(DockerObject::name))
-					.flatMap((one) -> Stream.ofNullable(DumpPlan.of(one, self, reports)))
-					.toList();
-		List<MountReport> explained = new ArrayList<>(reports);
-		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
-		List<DatabaseCopy> copies = all.containers()
+		List<String> refused = new ArrayList<>();
+		List<DumpPlan> dumps = new ArrayList<>();
+		List<DatabaseCopy> copies = new ArrayList<>();
+		for (ContainerDetails one : all.containers()
 			.stream()
 			.sorted(Comparator.comparing(DockerObject::name))
-			.flatMap((one) -> DatabaseCopy.of(one, self, reports, choice.left()))
-			.toList();
+			.toList()) {
+			try {
+				List<DatabaseCopy> own = DatabaseCopy.of(one, self, reports, choice.left()).toList();
+				Stream.ofNullable(withDumps ? DumpPlan.of(one, self, reports) : null).forEach(dumps::add);
+				copies.addAll(own);
+			}
+			catch (EngineException ex) {
+				if (ex.errorCode() != ErrorCode.CONFLICT) {
+					throw ex;
+				}
+				errors.add(describeUnsaved(one, ex.getMessage()));
+				refused.add(one.id());
+			}
+		}
+		List<MountReport> explained = new ArrayList<>(reports);
+		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
 		copies.forEach((copy) -> explained.replaceAll(copy::explain));
 		explained.addAll(left.reports());
-		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps, copies);
+		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps, copies, refused);
+	}
+
+	private static String describeUnsaved(ContainerDetails database, String reason) {
+		return reason + ". The archive has only the open files of " + database.name() + ", which may be unusable.";
+	}
+
+	/**
+	 * Returns the plan that copies the open files of some databases after all.
+	 * @param failures why each dump or copy has failed, by its container
+	 */
+	BackupPlan after(Map<ContainerDetails, String> failures) {
+		List<String> all = new ArrayList<>(this.errors);
+		failures.forEach((container, reason) -> all.add(describeUnsaved(container, reason)));
+		return new BackupPlan(this.selection, this.folders, this.choice, this.survey, all, this.reports,
+				this.dumps.stream().filter((one) -> !failures.containsKey(one.container())).toList(),
+				this.copies.stream().filter((one) -> !failures.containsKey(one.container())).toList(), this.unsaved);
 	}
 
 	public static EngineException isEmpty(String subject, List<String> errors) {
@@ -167,17 +197,24 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		Stream<String> emptied = replaced().stream().flatMap((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)));
 		return new DataWriters(self, volumes, paths, Stream.concat(this.choice.left().stream(), emptied).toList(),
 				Stream
-					.concat(this.dumps.stream().map(DumpPlan::container),
-							this.copies.stream().map(DatabaseCopy::container))
-					.map(ContainerDetails::id)
+					.concat(this.unsaved.stream(),
+							Stream
+								.concat(this.dumps.stream().map(DumpPlan::container),
+										this.copies.stream().map(DatabaseCopy::container))
+								.map(ContainerDetails::id))
 					.toList());
 	}
 
-	/** Returns this plan with the errors that it has if no container stops. */
-	BackupPlan whileRunning(DataHost self) {
+	List<ContainerDetails> toStop(DataHost self, BackupMode mode) {
+		return writers(self).toStop(mode, new Project(this.selection.containers()));
+	}
+
+	/** Returns this plan with the errors that it has if only some containers stop. */
+	BackupPlan stopping(List<ContainerDetails> toStop, DataHost self) {
 		return new BackupPlan(this.selection, this.folders, this.choice, this.survey,
-				Stream.concat(this.errors.stream(), writers(self).findOpenDatabases(replaced()).stream()).toList(),
-				this.reports, this.dumps, this.copies);
+				Stream.concat(this.errors.stream(), writers(self).findOpenDatabases(replaced(), toStop).stream())
+					.toList(),
+				this.reports, this.dumps, this.copies, this.unsaved);
 	}
 
 	/** Returns what a backup holds: the subject's project, and what it stops. */

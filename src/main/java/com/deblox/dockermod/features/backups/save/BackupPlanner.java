@@ -30,7 +30,7 @@ public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog c
 	 */
 	public BackupPlan.Summary summarize(BackupPlan plan, BackupMode mode, RequestContext context) {
 		DataHost host = this.hosts.self(RequestContext.ofNode());
-		List<ContainerDetails> toStop = plan.writers(host).toStop(mode);
+		List<ContainerDetails> toStop = plan.toStop(host, mode);
 		List<HoldScope> held = (mode == BackupMode.STOP) ? plan.scopes(this.scopes, toStop) : List.of();
 		this.holds.checkFree(ProjectChange.of(ProjectChange.Kind.BACKUP, context, held));
 		if (!plan.dumps().isEmpty()) {
@@ -38,8 +38,8 @@ public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog c
 			this.holds.checkFreeOf(ProjectChange.Kind.RESTORE,
 					ProjectChange.of(ProjectChange.Kind.BACKUP, context, plan.scopes(this.scopes, List.of())));
 		}
-		return ((mode == BackupMode.LIVE) ? plan.whileRunning(host) : plan).summary(host, this.placement::isShared,
-				this.images, this.catalog, toStop, held);
+		return plan.stopping(toStop, host)
+			.summary(host, this.placement::isShared, this.images, this.catalog, toStop, held);
 	}
 
 }

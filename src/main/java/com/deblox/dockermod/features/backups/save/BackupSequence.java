@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.backups.save;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -10,7 +9,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -22,6 +20,7 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
+import com.deblox.dockermod.features.backups.journal.StaleProxies;
 import com.deblox.dockermod.features.backups.journal.StoppedContainers;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * stops the writers, copies, and starts them again.
  */
 public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds, HoldScopes scopes,
-		BackupJournals journals, SecretStore secrets, BackupProperties properties) {
+		BackupJournals journals, SecretStore secrets, BackupProperties properties, StaleProxies proxies) {
 
 	/**
 	 * Starts a backup, or refuses it. The caller closes it.
@@ -47,8 +46,8 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 			RequestContext context) {
 		String subject = plan.selection().order().name();
 		DataHost self = this.hosts.self(RequestContext.ofNode());
-		DataWriters writers = plan.writers(self);
-		List<HoldScope> held = plan.scopes(this.scopes, writers.toStop(mode));
+
+		List<HoldScope> held = plan.scopes(this.scopes, plan.toStop(self, mode));
 		String work = this.tools.begin();
 		Hold taken = null;
 		try {
@@ -56,44 +55,29 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 					? this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, held)) : null;
 			taken = hold;
 			// read them again, because another change can have ended just before the hold
-			List<ContainerDetails> running = (hold != null) ? writers.toStop(mode) : List.of();
+			List<ContainerDetails> running = (hold != null) ? plan.toStop(self, mode) : List.of();
 			if (!held.containsAll(this.scopes.of(running))) {
 				throw DataHost.refusal("The containers of " + subject + " have just changed: repeat the backup");
 			}
 			Project project = new Project(Stream
 				.concat(running.stream(),
-						plan.selection()
-							.containers()
-							.stream()
-							.filter((one) -> running.stream().noneMatch((same) -> same.id().equals(one.id()))))
+						plan.selection().containers().stream().filter((one) -> !DataWriters.isAmong(one, running)))
 				.toList());
-			running.forEach((one) -> project.checkRestartable(one, ", or let it run (--live)"));
-			HelperContainer helper = HelperContainer.start(self, work, "backup", plan.mounts(), running.isEmpty()
-					? Map.of()
-					: Map.of(Labels.STOPPED, StoppedContainers.label(running), RequestId.LABEL, context.id().value()));
-			BackupManifest manifest = plan.manifest(self.name());
-			plan.selection()
-				.containers()
-				.stream()
-				.flatMap(this.secrets::of)
-				.distinct()
-				.forEach((secret) -> manifest.addSecret(secret.name().name(), secret.id()));
-			return new HostBackup(subject, withNotes,
-					new DumpFiles(plan, helper, work, this.properties.dumpLimit(), this.secrets), () -> {
-						StoppedContainers.stop(self, running);
-						List<ContainerDetails> before = writers.find();
-						return new HostBackup.Copy(helper.open(plan.arguments(), "backup",
-								(mode == BackupMode.LIVE) ? "live" : "final", manifest.json().toPrettyString(),
-								Objects.requireNonNullElse(FileIdentity.check(output), "")), () -> {
-									if (mode != BackupMode.LIVE) {
-										writers.checkIdleSince(before);
-									}
-									return new PartResult(ask(helper, "faults"),
-											(withNotes || mode != BackupMode.LIVE) ? ask(helper, "changes") : List.of(),
-											List.of());
-								});
-					}, (checks) -> end(work, hold,
-							() -> checks ? StoppedContainers.check(self, running, project) : List.of()));
+
+			HelperContainer helper = HelperContainer.start(self, work, "backup", plan.mounts(),
+					running.isEmpty() ? Map.of() : Map.of(Labels.STOPPED, StoppedContainers.label(self, running),
+							RequestId.LABEL, context.id().value()));
+			DumpFiles dumps = new DumpFiles(plan, helper, work, this.properties.dumpLimit(), this.secrets);
+			Downtime downtime = new Downtime(self, running, this.properties.stopTime(), this.proxies,
+					() -> this.journals.startEarly(work));
+			FileCopy files = new FileCopy(helper, plan.writers(self), mode, downtime, withNotes);
+			return new HostBackup(subject, withNotes, dumps, () -> {
+				BackupPlan rest = plan.after(dumps.failures());
+				return files.start(rest, manifestOf(rest, dumps, self), output);
+			}, (checks) -> {
+				downtime.close();
+				return end(work, hold, () -> downtime.settle(project, checks));
+			});
 		}
 		catch (RuntimeException ex) {
 			end(work, taken, List::of);
@@ -101,9 +85,16 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 		}
 	}
 
-	private static List<String> ask(HelperContainer helper, String command) {
-		String text = helper.open(List.of(), command).text();
-		return text.isEmpty() ? List.of() : List.of(text);
+	private BackupManifest manifestOf(BackupPlan plan, DumpFiles dumps, DataHost self) {
+		BackupManifest manifest = plan.manifest(self.name());
+		plan.selection()
+			.containers()
+			.stream()
+			.flatMap(this.secrets::of)
+			.distinct()
+			.forEach((secret) -> manifest.addSecret(secret.name().name(), secret.id()));
+		dumps.failures().keySet().forEach((one) -> manifest.addFailedDatabase(one.name()));
+		return manifest;
 	}
 
 	/**
@@ -116,7 +107,7 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 		}
 		try (hold) {
 			List<String> errors = this.journals.end(work, hold, false);
-			return errors.isEmpty() ? check.get() : errors;
+			return Stream.concat(errors.stream(), check.get().stream()).toList();
 		}
 		catch (DaemonError | EngineException | CancellationException ex) {
 			return List.of("It is not known whether the containers run again: " + ex.getMessage());

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupManifest;
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.docker.TarStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -95,8 +96,12 @@ public final class Backups {
 	public Map<String, List<?>> list(RequestContext context) {
 		checkRights(context);
 		List<String> errors = new ArrayList<>(this.records.findLost());
-		return Map.of("subjects",
-				this.subjects.list(context, errors::add).stream().filter((one) -> !this.records.isCopy(one)).toList(),
+		List<BackupSubject> all = this.subjects.list(context, errors::add)
+			.stream()
+			.filter((one) -> !this.records.isCopy(one))
+			.toList();
+		BusyProjects busy = new BusyProjects(this.cluster, this.holds);
+		return Map.of("subjects", all, "changing", busy.changing(all), "withCommands", busy.withCommands(all, context),
 				"errors", errors);
 	}
 
@@ -264,7 +269,13 @@ public final class Backups {
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
 			RequestContext context, List<String> errors, BackupManifest manifest) {
 		Map<NodeName, String> lost = new LinkedHashMap<>();
-		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), lost);
+		List<NodeResponse> answers = askForPlans(found, mode, context);
+		answers.stream()
+			.filter((one) -> !(one instanceof NodeResponse.Failed failed
+					&& failed.failure().errorCode().isHostUnavailable()))
+			.forEach((one) -> this.expected.checkLiveKnown(Objects.requireNonNull(one.node()),
+					found.getFirst().order()));
+		Map<NodeName, BackupPlan.Summary> plans = summaries(answers, lost);
 		lost.forEach((node, reason) -> {
 			if (this.expected.needsNothingFrom(node, plans.values(), context)) {
 				manifest.addNote(node

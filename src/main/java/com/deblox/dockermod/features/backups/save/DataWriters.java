@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups.save;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -10,13 +11,16 @@ import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Sharing;
+import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.backups.databases.DatabasePaths;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.moves.MountReport;
 
 /**
  * The containers of a host that can write to the data of a backup, whichever project they
@@ -29,8 +33,31 @@ import com.deblox.dockermod.features.helpers.MovedFolder;
  */
 record DataWriters(DataHost host, List<String> volumes, List<String> folders, List<String> left, List<String> dumped) {
 
-	/** Inspects these containers, including stopped ones. */
+	/**
+	 * Inspects those whose labels do not allow a copy while they run, including stopped
+	 * ones.
+	 */
 	List<ContainerDetails> find() {
+		return findAll().stream().filter((one) -> !mayRun(one)).toList();
+	}
+
+	/** A one-off command lacks the labels of its service. */
+	private boolean mayRun(ContainerDetails container) {
+		return isLabelled(container) || (Project.isOneOff(container)
+				&& inspect(this.host.listContainers("label", Labels.SERVICE + "=" + container.label(Labels.SERVICE)))
+					.stream()
+					.anyMatch((replica) -> replica.owner().equals(container.owner())
+							&& replica.label(Labels.PROJECT).equals(container.label(Labels.PROJECT))
+							&& isLabelled(replica)));
+	}
+
+	/** The label of a database counts only if this backup has followed it. */
+	private boolean isLabelled(ContainerDetails container) {
+		return this.dumped.contains(container.id())
+				|| BackupLabels.read(Labels.BACKUP, container, this.host).equals(Labels.BACKUP_LIVE);
+	}
+
+	private List<ContainerDetails> findAll() {
 		return inspect(this.host.listContainers().stream().filter(this::writes).toList());
 	}
 
@@ -49,17 +76,18 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 	}
 
 	/**
-	 * Returns an error for each database server whose open files a live backup copies.
+	 * Returns an error for each database server whose open files the backup copies.
 	 * @param replaced the trees that a consistent copy or a dump replaces
+	 * @param toStop the containers that the backup stops
 	 */
-	List<String> findOpenDatabases(List<String> replaced) {
-		return find().stream()
-			.filter(ContainerDetails::isRunningOrRestarting)
+	List<String> findOpenDatabases(List<String> replaced, List<ContainerDetails> toStop) {
+		return findAll().stream()
+			.filter((one) -> one.isRunningOrRestarting() && !Project.isOneOff(one) && !isAmong(one, toStop))
 			.filter((one) -> DatabasePaths.mountsOfServer(one, this.host.client().findImageOf(one))
 				.anyMatch((mount) -> isSaved(mount) && hasOpenFiles(mount, replaced)))
 			.map((one) -> "The database of " + one.name()
-					+ " is copied while it runs, so its copy may not open: back up its project or container with the label "
-					+ Labels.BACKUP + " or a dump, or let the backup stop it.")
+					+ " is copied while it runs, so its copy may not open: back up its project or container with its kind in the label "
+					+ Labels.BACKUP + " or with a dump, or let the backup stop it.")
 			.toList();
 	}
 
@@ -75,61 +103,76 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 	 * Returns the running containers that a backup must stop: the writers, and those that
 	 * use a writer's namespace, because they would lose it for good.
 	 */
-	List<ContainerDetails> toStop(BackupMode mode) {
+	List<ContainerDetails> toStop(BackupMode mode, Project project) {
 		List<ContainerDetails> running = new ArrayList<>(
 				find().stream().filter(ContainerDetails::isRunningOrRestarting).toList());
+		running.removeIf((one) -> !isStoppable(one, project));
 		if (running.isEmpty() || mode == BackupMode.LIVE) {
 			return List.of();
 		}
 		if (mode == BackupMode.IDLE) {
 			throw DataHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
 					+ "stop it first, let the node stop and start it (--stop), or accept that (--live). A database with the label "
-					+ Labels.BACKUP + " is saved while it runs");
+					+ Labels.BACKUP + " is saved while it runs, and so are the files of a service with " + Labels.BACKUP
+					+ "=" + Labels.BACKUP_LIVE);
 		}
 		// Inspect them, because Docker's list shows no links and only the network mode.
 		List<ContainerDetails> others = inspect(this.host.listContainers("status", "running"));
 		for (int i = 0; i < running.size(); i++) {
 			for (ContainerDetails other : others) {
-				if (Sharing.isTied(other, running.get(i))
-						&& running.stream().noneMatch((one) -> one.id().equals(other.id()))) {
+				if (Sharing.isTied(other, running.get(i)) && !isAmong(other, running)) {
+					if (!isStoppable(other, project)) {
+						throw DataHost.refusal(other.name() + " uses a namespace of " + running.get(i).name()
+								+ ", and cannot be stopped and started with it: wait for its end, or let both run (--live)");
+					}
 					running.add(other);
 				}
 			}
 		}
-		running.forEach(DataWriters::checkStoppable);
 		return running;
 	}
 
-	private static void checkStoppable(ContainerDetails container) {
-		String name = container.name();
-		if (container.hasAutoRemove()) {
-			throw DataHost.refusal(name
-					+ " was started with --rm, so Docker would remove it at the stop: wait for its end, or let it run (--live)");
-		}
-		if (OwnContainer.read().is(container.id())) {
-			throw DataHost.refusal("The node itself runs in " + name + ", and cannot stop it: let it run (--live)");
-		}
-		if (container.isPaused()) {
-			throw DataHost.refusal(name + " is paused: unpause it first, or leave it so (--live)");
-		}
+	/** A start would repeat a command, and a stop would remove a container with --rm. */
+	private static boolean isStoppable(ContainerDetails container, Project project) {
+		return !Project.isOneOff(container) && !project.isJob(container) && !container.hasAutoRemove()
+				&& !container.isPaused() && !OwnContainer.read().is(container.id());
+	}
+
+	static boolean isAmong(ContainerDetails container, List<ContainerDetails> others) {
+		return others.stream().anyMatch((one) -> one.id().equals(container.id()));
 	}
 
 	/**
-	 * Fails if one of them has run since an earlier check.
+	 * Returns those that have run since an earlier check.
 	 * @param before the result of {@link #find} at that time
 	 */
-	void checkIdleSince(List<ContainerDetails> before) {
+	List<ContainerDetails> findActiveSince(List<ContainerDetails> before) {
+		List<ContainerDetails> active = new ArrayList<>(
+				before.stream().filter(ContainerDetails::isRunningOrRestarting).toList());
 		for (ContainerDetails now : find()) {
 			boolean hasRun = before.stream()
 				.filter((earlier) -> earlier.id().equals(now.id()))
 				.findFirst()
 				.map((earlier) -> !earlier.startedAt().equals(now.startedAt()))
 				.orElseGet(() -> !now.status().equals("created"));
-			if (hasRun || now.isRunningOrRestarting()) {
-				throw DataHost.refusal("Somebody started " + now.name()
-						+ " during the backup, so the copy may not open: repeat the backup");
+			if (hasRun && !isAmong(now, active)) {
+				active.add(now);
 			}
 		}
+		return active;
+	}
+
+	/** Returns the trees to which a container can write. In doubt, these are all. */
+	List<String> treesOf(ContainerDetails container, List<MountReport> reports) {
+		return container.mounts()
+			.filter((mount) -> !mount.isReadOnly() && isSaved(mount))
+			.flatMap((mount) -> reports.stream()
+				.filter((report) -> report.source().equals(mount.sourceInSpec()))
+				.flatMap((report) -> Stream.ofNullable(report.copy()))
+				.findFirst()
+				.map(Stream::of)
+				.orElseGet(() -> Stream.of("volumes", "folders")))
+			.toList();
 	}
 
 }

@@ -17,6 +17,7 @@ import com.deblox.dockermod.features.helpers.HelperCommand;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -34,7 +35,7 @@ public final class HostBackup extends ProducedStream {
 
 	private final DumpFiles dumps;
 
-	/** Lets the copy begin, so that no container is stopped for a dump that fails. */
+	/** Lets the copy begin, so that no container is stopped during a dump. */
 	private final CompletableFuture<Boolean> dumped = new CompletableFuture<>();
 
 	private final CompletableFuture<Copy> copy;
@@ -125,8 +126,7 @@ public final class HostBackup extends ProducedStream {
 	 * A copy in progress.
 	 *
 	 * @param tar the archive
-	 * @param check returns the faults of single files, and fails if a container has run
-	 * during the copy
+	 * @param check returns the faults of single files
 	 */
 	record Copy(HelperCommand tar, Supplier<PartResult> check) {
 	}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups.save;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class RelocatedTar {
 
 	private static final int PIECE = 64 * 1024;
 
+	/** A header can claim any size. */
+	private static final long MOST_FILLED = 1L << 30;
+
 	private static final int LONGEST_NAME = 4096;
 
 	private static final int PERMISSIONS = 0b111_111_111;
@@ -38,6 +42,8 @@ public final class RelocatedTar {
 
 	private boolean hasFiles;
 
+	private @Nullable IOException failure;
+
 	/**
 	 * Reads nothing yet.
 	 * @param title names the source at the start of a sentence
@@ -48,12 +54,19 @@ public final class RelocatedTar {
 		this.title = title;
 	}
 
-	/** Returns the next bytes, or {@code null} in the place of the archive's end. */
+	/**
+	 * Returns the next bytes, or {@code null} in the place of the archive's end.
+	 * @throws IOException between two files
+	 * @throws UncheckedIOException within a file, so that no other one can follow
+	 */
 	public byte @Nullable [] next() throws IOException {
 		if (this.left > 0) {
-			byte[] piece = read((int) Math.min(this.left, PIECE));
+			byte[] piece = readContent((int) Math.min(this.left, PIECE));
 			this.left -= piece.length;
 			return piece;
+		}
+		if (this.failure != null) {
+			throw this.failure;
 		}
 		byte[] block = read(TarHeaders.BLOCK);
 		if (Arrays.equals(block, new byte[TarHeaders.BLOCK])) {
@@ -70,6 +83,20 @@ public final class RelocatedTar {
 		}
 		String name = new String(read((int) entry.getSize() + TarHeaders.padding(entry)), StandardCharsets.UTF_8);
 		return header(name.split("\0", 2)[0], parse(read(TarHeaders.BLOCK)));
+	}
+
+	/** Fills a file that is cut off with zeros, so that further files can follow it. */
+	private byte[] readContent(int length) {
+		try {
+			return (this.failure == null) ? read(length) : new byte[length];
+		}
+		catch (IOException ex) {
+			if (this.left > MOST_FILLED) {
+				throw new UncheckedIOException(ex);
+			}
+			this.failure = ex;
+			return new byte[length];
+		}
 	}
 
 	private byte[] header(String name, TarArchiveEntry entry) throws IOException {

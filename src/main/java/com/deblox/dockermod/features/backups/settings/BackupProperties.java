@@ -5,6 +5,7 @@ import java.time.Duration;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -15,13 +16,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * problem, such as 26h for nightly backups. Without it, only a failed backup is one
  * @param dumpTime the longest time for the command that dumps a database, and for the one
  * that loads it
+ * @param stopTime the longest time for which a backup keeps containers stopped. Then they
+ * start, and the backup is incomplete if they change their files before its end
  */
 @ConfigurationProperties("dockermod.backups")
-public record BackupProperties(@Nullable Duration maxAge, @DefaultValue("2h") Duration dumpTime) {
+public record BackupProperties(@Nullable Duration maxAge, @DefaultValue("2h") Duration dumpTime,
+		@DefaultValue("15m") Duration stopTime) {
 
 	public BackupProperties {
 		check("max-age", maxAge);
 		check("dump-time", dumpTime);
+		check("stop-time", stopTime);
 	}
 
 	public HelperCommand.Limit dumpLimit() {

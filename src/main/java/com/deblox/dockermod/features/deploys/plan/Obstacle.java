@@ -108,7 +108,8 @@ public record Obstacle(String reason, String remedy) {
 	 * @param other a further obstacle, which start-first would override, too
 	 */
 	private static String remedyForData(ComposeService service, boolean isOfImage, @Nullable Obstacle other) {
-		if (service.labels().containsKey(Labels.BACKUP) || service.labels().containsKey(Labels.DUMP)) {
+		if (!List.of("", Labels.BACKUP_LIVE).contains(service.label(Labels.BACKUP).strip())
+				|| service.labels().containsKey(Labels.DUMP)) {
 			return "";
 		}
 		if (!service.label(Labels.DOMAIN).isBlank() && (other == null || other.equals(UNCHECKED))) {

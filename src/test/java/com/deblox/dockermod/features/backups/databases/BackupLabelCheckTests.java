@@ -27,6 +27,7 @@ class BackupLabelCheckTests {
 			=postgres                        | false
 			=mariadb                         | false
 			=sqlite:/data/a.db               | true
+			=live                            | true
 			.dump=a .load=b .replaces=/data  | true
 			.dump=a .load=b .replaces=/other | false
 			""")

@@ -139,6 +139,14 @@ class DatabaseTests {
 	}
 
 	@Test
+	void copyThatIsCutOffEndsBetweenTwoFiles() throws Exception {
+		assertThatThrownBy(() -> relocate("seq 90000 >a; tar -cf a.tar a; head -c 2048 a.tar"))
+			.isInstanceOf(IOException.class);
+		assertThat(run("touch next; tar -c next >>out.tar; tar -tf out.tar").lines()).containsExactly("volumes/v/db/a",
+				"next");
+	}
+
+	@Test
 	void databaseBehindALinkIsRefused() throws Exception {
 		assertThat(run("mkdir -p v/real/db; ln -s real v/link; bash $0 direct v/real/db; ! bash $0 direct v/link/db"))
 			.contains("v/link/db leads through a symbolic link");

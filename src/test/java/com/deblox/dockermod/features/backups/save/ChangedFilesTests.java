@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 import com.deblox.dockermod.base.linux.ProgramRun;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ class ChangedFilesTests {
 
 	private static final String FUNCTIONS = """
 			copy() { TMPDIR=lists bash "$0" "$@"; }
-			backup() { copy backup "$1" {} '' volumes/one folders/shop; }
+			backup() { copy backup {} '' volumes/one folders/shop; }
 			""";
 
 	@TempDir
@@ -45,25 +44,26 @@ class ChangedFilesTests {
 			""")
 	void changeDuringABackupIsAFaultOnlyIfDataIsMissing(String before, String change, String named,
 			@Nullable String fault) throws Exception {
-		for (String mode : List.of("live", "final")) {
-			createShop();
-			// tar waits in the large file of the volume, until its reader goes on
-			String faults = run("""
-					sqlite() { printf 'SQLite format 3\\0' >"$1"; }
-					(cd folders/shop; %s)
-					backup %s | (head -c 1; cd folders/shop; %s; cat) >/dev/null
-					copy faults
-					""".formatted(before, mode, change));
-			assertThat(faults).matches((text) -> (fault != null) ? text.contains(fault) : text.isEmpty());
-			assertThat(run("copy changes")).contains("/shop/" + named);
-		}
+
+		createShop();
+		// tar waits in the large file of the volume, until its reader goes on
+		String faults = run("""
+				sqlite() { printf 'SQLite format 3\\0' >"$1"; }
+				(cd folders/shop; %s)
+				backup | (head -c 1; cd folders/shop; %s; cat) >/dev/null
+				copy faults
+				""".formatted(before, change));
+		assertThat(faults).matches((text) -> (fault != null) ? text.contains(fault) : text.isEmpty());
+		assertThat(run("copy changes")).contains("/shop/" + named);
+		assertThat(run("copy changed_in folders/shop")).contains("/shop/" + named);
+		assertThat(run("copy changed_in folders/sho")).isEmpty();
 	}
 
 	@Test
 	void backupAcceptsAFileThatComesAndGoes() throws Exception {
 		createShop();
 		assertThat(run(
-				"backup final | (head -c 1; cd volumes/one; touch journal; rm journal; cat) >/dev/null; copy faults; copy changes"))
+				"backup | (head -c 1; cd volumes/one; touch journal; rm journal; cat) >/dev/null; copy faults; copy changes"))
 			.isEmpty();
 	}
 

@@ -18,7 +18,6 @@ import org.mockito.MockedConstruction;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
@@ -38,7 +37,7 @@ class DumpFilesTests {
 	@Test
 	void onlyTheSettingsMayBeEmpty() throws IOException {
 		assertThat(names(1, 0)).containsExactly("dumps/db/000000001");
-		assertThatThrownBy(() -> names(0, 10)).hasMessageContaining("has printed nothing");
+		assertThat(names(0, 10)).singleElement().asString().contains("has printed nothing");
 	}
 
 	private static List<String> names(int... sizes) throws IOException {
@@ -59,6 +58,7 @@ class DumpFilesTests {
 			for (byte[] piece = files.next(files::close); piece != null; piece = files.next(files::close)) {
 				names.add(TarHeaders.parse(piece).getName());
 			}
+			names.addAll(files.failures().values());
 		}
 		return names;
 	}

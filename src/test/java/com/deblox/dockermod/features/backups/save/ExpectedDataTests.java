@@ -144,6 +144,19 @@ class ExpectedDataTests {
 	}
 
 	@Test
+	void olderNodeGetsNoProjectWithTheWordLive() {
+		when(this.hosts.nodes().lacking(Capability.LIVE_BACKUPS)).thenReturn(List.of(SELF));
+		when(this.host.listContainers("status", "running")).thenReturn(List.of(new ContainerSummary(json(
+				"{'Names': ['/web'], 'Labels': {'dockermod.backup': 'live', 'com.docker.compose.project': 'p'}}"))));
+		ExpectedData expected = new ExpectedData(mock(), this.resources, this.hosts, mock(), this.projects, mock(),
+				mock(), this.rules, mock());
+		expected.checkLiveKnown(SELF, new MoveOrder("project", "other", null, null, null, List.of(), false));
+		assertThatThrownBy(
+				() -> expected.checkLiveKnown(SELF, new MoveOrder("project", "p", null, null, null, List.of(), false)))
+			.hasMessageContainingAll("b has an older version", "=live of web");
+	}
+
+	@Test
 	void liveCopyOfAServerIsAnErrorUnlikeThatOfItsClient() {
 		ObjectNode db = json(
 				"""
@@ -156,10 +169,13 @@ class ExpectedDataTests {
 		when(client.findImageOf(any())).thenReturn(new ImageDetails(db));
 		DataWriters writers = new DataWriters(this.host, List.of("data"), List.of(), List.of(), List.of());
 		hostHas("data", "d");
-		assertThat(writers.findOpenDatabases(List.of())).singleElement().asString().contains("database of db");
-		assertThat(writers.findOpenDatabases(List.of("volumes/data/18"))).isEmpty();
+		assertThat(writers.findOpenDatabases(List.of(), List.of())).singleElement()
+			.asString()
+			.contains("database of db");
+		assertThat(writers.findOpenDatabases(List.of("volumes/data/18"), List.of())).isEmpty();
+		assertThat(writers.findOpenDatabases(List.of(), List.of(new ContainerDetails(db)))).isEmpty();
 		hostHas("other", "d");
-		assertThat(writers.findOpenDatabases(List.of())).isEmpty();
+		assertThat(writers.findOpenDatabases(List.of(), List.of())).isEmpty();
 	}
 
 	private void checkLabels(String saved, List<String> stopped) {

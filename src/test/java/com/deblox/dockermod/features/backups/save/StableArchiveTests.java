@@ -34,13 +34,13 @@ class StableArchiveTests {
 
 	@Test
 	void filesAreEqualAfterAReadAChownAndARewriteInAnotherOrder() throws IOException {
-		String night = "rm -rf v; mkdir v; for name in %s; do echo $name >v/$name; done; touch -md @1000.5 v v/*; chown -R $EUID v; copy backup final {} '' v";
+		String night = "rm -rf v; mkdir v; for name in %s; do echo $name >v/$name; done; touch -md @1000.5 v v/*; chown -R $EUID v; copy backup {} '' v";
 		assertThat(filesOf(run(night.formatted("{a..z}")))).isEqualTo(filesOf(run(night.formatted("{z..a}"))));
 	}
 
 	@Test
 	void sparseFileLosesTheProcessIdAndKeepsItsContent() throws IOException {
-		byte[] files = filesOf(run("mkdir v; truncate -s 5M v/holes; echo end >>v/holes; copy backup final {} '' v"));
+		byte[] files = filesOf(run("mkdir v; truncate -s 5M v/holes; echo end >>v/holes; copy backup {} '' v"));
 		assertThat(files).asString(StandardCharsets.ISO_8859_1).doesNotContainPattern("GNUSparseFile\\.0*[1-9]");
 		Files.write(this.folder.resolve("out.tar"), files);
 		run("mkdir out; tar -C out -xf out.tar; diff -r v out/v");
