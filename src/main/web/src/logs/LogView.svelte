@@ -29,6 +29,7 @@
     [60, 'the last hour'],
     [360, 'the last 6 hours'],
     [1440, 'the last day'],
+    [10_080, 'the last week'],
     [Infinity, 'everything'],
   ] as const;
 
@@ -116,7 +117,7 @@
     <IconButton icon={ChevronDown} label="Next hit" onclick={() => go(1)} />
     <label><input type="checkbox" bind:checked={hasContext} /> ± {CONTEXT} lines</label>
   {/if}
-  <label class="push">
+  <label class="push" title="A time or a search also covers the containers that were replaced">
     <span class="wordy">Show</span>
     <select bind:value={minutes}>
       {#each TIMES as [value, title] (value)}<option {value}>{search && value === 0 ? 'the whole log' : title}</option>{/each}

@@ -1,8 +1,4 @@
 import { LineSocket } from '../api/socket';
-import type { ClusterEvent } from '../api/types';
-import { containers } from '../data/containers.svelte';
-import { events } from '../data/events.svelte';
-import { Search } from '../data/search';
 
 /** A line of GET /cluster/logs: a line of a log, or what the nodes say about it. */
 export interface Sent {
@@ -54,12 +50,6 @@ const MOST_WHILE_READING = 2 * MOST;
 
 const TAIL = 500;
 
-/** So many containers that were started later get a connection of their own. */
-const MOST_LATER = 50;
-
-/** So many containers can wait for their first start. */
-const MOST_CREATED = 1000;
-
 /** The last line that a connection has brought, and all lines of that moment. A new connection continues there. */
 interface Position {
   time: string;
@@ -79,70 +69,28 @@ export class Log {
   private last = 0;
   private redraw: number | undefined;
   private readonly socket: LineSocket<Sent>;
-  /** The containers that were created, but not yet started, since the log began. */
-  private readonly created = new Set<string>();
-  /** The connections for containers that were started later, for example by a deployment. */
-  private readonly later = new Map<string, LineSocket<Sent>>();
-  private readonly stopListening: () => void;
+  private readonly position: Position = { time: '', latest: [] };
 
   constructor(readonly source: Source) {
-    this.socket = this.connect(source, (lines) => lines.filter(({ containerId }) => !this.later.has(containerId ?? '')));
-    this.stopListening = events.on((event) => this.hear(event));
-  }
-
-  close(): void {
-    this.stopListening();
-    this.socket.close();
-    this.later.forEach((socket) => socket.close());
-    if (this.redraw !== undefined) {
-      cancelAnimationFrame(this.redraw);
-    }
-  }
-
-  private connect(source: Source, select: (lines: Sent[]) => Sent[]): LineSocket<Sent> {
-    const position: Position = { time: '', latest: [] };
-    return new LineSocket<Sent>(
-      () => pathOf(source, position.time),
-      (lines) => this.add(select(lines), position),
+    this.socket = new LineSocket<Sent>(
+      () => pathOf(source, this.position.time),
+      (lines) => this.add(lines),
       undefined,
       (reason) => this.add([{ notice: reason }, { live: true }]),
     );
   }
 
-  /** The nodes choose the containers of a connection when it begins. A new one with a wanted name gets another. */
-  private hear({ event, containerId: id = '' }: ClusterEvent): void {
-    if (event === 'container-created' && this.created.size < MOST_CREATED) {
-      this.created.add(id);
-    } else if (event === 'container-removed') {
-      this.created.delete(id);
-    } else if (event === 'container-started' && this.created.delete(id) && this.wants(id)) {
-      this.follow(id);
+  close(): void {
+    this.socket.close();
+    if (this.redraw !== undefined) {
+      cancelAnimationFrame(this.redraw);
     }
   }
 
-  private follow(id: string): void {
-    if (this.later.size < MOST_LATER) {
-      // the first connection has the numbers of a search
-      const withoutNumbers = (lines: Sent[]) => lines.filter(({ searched }) => searched === undefined);
-      this.later.set(id, this.connect({ ...this.source, containers: [id], query: '' }, withoutNumbers));
-    } else {
-      this.add([{ notice: 'More containers were started. Reload this page to see their logs.' }]);
-    }
-  }
-
-  private wants(id: string): boolean {
-    const row = containers.get(id);
-    const { containers: names, query } = this.source;
-    if (!row) {
-      return false;
-    }
-    return query ? new Search(query).matches(row) : names.includes(row.name) || names.includes(`${row.dockerInstance}/${row.name}`);
-  }
-
-  private add(lines: Sent[], position: Position = { time: '', latest: [] }): void {
+  private add(lines: Sent[]): void {
     for (const sent of lines) {
       if (sent.line !== undefined) {
-        this.addLine(sent, position);
+        this.addLine(sent, this.position);
       } else if (sent.searched !== undefined) {
         this.searched = { lines: sent.searched, hits: sent.hits ?? 0, isDone: sent.done ?? false };
       } else if (sent.live) {
@@ -213,6 +161,7 @@ function pathOf(source: Source, last: string): string {
 
 export function parametersOf({ containers, query, since, search, isExpression, context }: Source): URLSearchParams {
   const parameters = new URLSearchParams(query ? [['q', query]] : containers.map((name) => ['container', name]));
+  parameters.set('replaced', 'true');
   if (search) {
     parameters.set('search', search);
     parameters.set('regex', String(isExpression));

@@ -17,7 +17,7 @@
     <pre class="output">{log?.trimEnd() || 'It wrote nothing.'}</pre>
   </details>
 {:else}
-  <div class={answer.error ? 'bad' : 'soft'} role="status">{answer.error || (answer.value ? 'The cluster has no logs of this deploy. It keeps those of the replicas that the last deploy has replaced.' : 'Reading the logs …')}</div>
+  <div class={answer.error ? 'bad' : 'soft'} role="status">{answer.error || (answer.value ? 'The cluster has no logs of this deploy. It has replaced no replica, or the hosts no longer keep their logs.' : 'Reading the logs …')}</div>
 {/each}
 
 <style>

@@ -96,7 +96,7 @@ public record IndexedContainers(NodeClient node) {
 		static final Members NONE = new Members(List.of(), null);
 
 		/** Names the missing nodes, and returns whether there are any. */
-		boolean reportMissing(LinePrinter err) {
+		public boolean reportMissing(LinePrinter err) {
 			if (this.missing != null) {
 				err.printNow("Containers can be missing: " + this.missing);
 			}

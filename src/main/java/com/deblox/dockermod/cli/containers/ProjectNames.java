@@ -23,7 +23,7 @@ public record ProjectNames(Invocation command) {
 			+ "write '--project NAME' for the project, or 'NODE/NAME' for the container.";
 
 	/** Returns the containers of the project, or none if the name means a container. */
-	Members containersOf(String name) {
+	public Members containersOf(String name) {
 		if (!name.matches("[a-z0-9][a-z0-9_-]*") || name.matches("[0-9a-f]{64}")) {
 			return Members.NONE;
 		}

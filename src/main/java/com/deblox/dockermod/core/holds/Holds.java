@@ -93,12 +93,20 @@ public final class Holds {
 		return changesOf(owner, project).findAny().isPresent();
 	}
 
+	/** As {@link #isChanging(String, String)}, for anything that a change can hold. */
+	public boolean isChanging(HoldScope scope) {
+		return changesOf(scope).findAny().isPresent();
+	}
+
 	public boolean isRestoring(String owner, String project) {
 		return changesOf(owner, project).anyMatch((hold) -> hold.change().kind() == ProjectChange.Kind.RESTORE);
 	}
 
 	private Stream<HoldRecord> changesOf(String owner, String project) {
-		HoldScope scope = HoldScope.project(owner, project, HoldScope.ANYWHERE);
+		return changesOf(HoldScope.project(owner, project, HoldScope.ANYWHERE));
+	}
+
+	private Stream<HoldRecord> changesOf(HoldScope scope) {
 		return this.store.all()
 			.filter((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
 					&& hold.change().scopes().stream().anyMatch(scope::overlaps));

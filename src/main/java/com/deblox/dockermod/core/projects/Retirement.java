@@ -204,9 +204,12 @@ public final class Retirement {
 		return TemporaryName.withoutRetiredSuffix(TemporaryName.original(container.name()));
 	}
 
-	/** Removes a retired container. Its anonymous volumes stay for its successor. */
+	/**
+	 * Removes a retired container. Its anonymous volumes stay for its successor, and its
+	 * host keeps its log.
+	 */
 	public void discard(String id) {
-		this.client.remove(id);
+		this.client.removeKeepingLog(id);
 	}
 
 	/**

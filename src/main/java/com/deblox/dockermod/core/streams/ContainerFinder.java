@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.streams;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.DockerObject;
@@ -39,7 +40,20 @@ public record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDe
 	 * those of unregistered nodes.
 	 */
 	public ContainerSelection search(String terms, RequestContext context) {
-		SearchTerms search = SearchTerms.parse(terms);
+		ContainerSelection found = select(SearchTerms.parse(terms), context);
+		if (found.containers().isEmpty()) {
+			throw noMatch(terms);
+		}
+		return found;
+	}
+
+	public static EngineException noMatch(String terms) {
+		return new EngineException(ErrorCode.NOT_FOUND, null,
+				"No container matches \"" + BadRequests.shown(terms) + "\": use fewer search terms");
+	}
+
+	/** Like {@link #search}, for any condition. It may find none. */
+	public ContainerSelection select(Predicate<ContainerEntry> search, RequestContext context) {
 		Set<NodeName> registered = this.cluster.nodes()
 			.stream()
 			.filter(Node::registered)
@@ -51,10 +65,7 @@ public record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDe
 					&& search.test(entry))
 			.sorted(Comparator.comparing(ContainerEntry::name).thenComparing(ContainerEntry::id))
 			.toList();
-		if (matches.isEmpty()) {
-			throw new EngineException(ErrorCode.NOT_FOUND, null,
-					"No container matches \"" + BadRequests.shown(terms) + "\": use fewer search terms");
-		}
+
 		return new ContainerSelection(
 				matches.stream()
 					.limit(ContainerSelection.MOST)

@@ -75,9 +75,9 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 				journal.recordWholeStart(plan);
 			}
 			else {
-				Map<String, String> oldLogs = plan.changesNothing() ? Map.of()
+				Map<String, String> replaced = plan.changesNothing() ? Map.of()
 						: this.rollouts.rollOut(run, plan, journal);
-				journal.record(this.entries.success(run, journal.deploy(), plan.waiting(), oldLogs));
+				journal.record(this.entries.success(run, journal.deploy(), plan.waiting(), replaced));
 			}
 		}
 		catch (DaemonError | EngineException ex) {

@@ -28,6 +28,7 @@ import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.deploys.purge.PurgePlanner;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
+import com.deblox.dockermod.features.logs.KeptLogs;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -170,7 +171,8 @@ public final class Projects implements Secrets.Deployments {
 		return this.history.ended(find(target))
 			.stream()
 			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
-			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs))
+			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs,
+					(replaced) -> new KeptLogs(this.cluster).lastLines(replaced, target.context())))
 			.toList();
 	}
 

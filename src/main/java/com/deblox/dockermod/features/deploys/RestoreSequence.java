@@ -73,7 +73,7 @@ record RestoreSequence(DeployPreparation preparation, DeployChecks checks, Journ
 			reached = DataState.LOADED;
 			prepareRest(run, journal);
 			rollout.startRest(data);
-			journal.record(this.entries.success(run, journal.deploy(), List.of(), rollout.readOldLogs()));
+			journal.record(this.entries.success(run, journal.deploy(), List.of(), rollout.replaced()));
 		}
 		catch (DaemonError | EngineException ex) {
 			data.noteFailed(DeployFailure.servicesOf(ex));

@@ -66,7 +66,7 @@ final class LeftoverRemoval implements AutoCloseable {
 			this.client.executeIfFound("DELETE", DockerPath.of("networks", leftover.id()));
 		}
 		else if (this.client.find(leftover.id()) != null) {
-			this.client.remove(leftover.id());
+			this.client.removeKeepingLog(leftover.id());
 			logger.info("This host removed {}, which compose replaced or removed while the host was unavailable",
 					leftover.name());
 		}

@@ -172,7 +172,7 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 
 	/** Removes a container, but none of its volumes. */
 	void remove(Local local) {
-		this.client.remove(local.id());
+		this.client.removeKeepingLog(local.id());
 	}
 
 	/** A container of this host, with its verified label. */

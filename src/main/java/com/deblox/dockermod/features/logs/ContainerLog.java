@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.logs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.docker.LogPosition;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * client follows, the new lines. It resumes when the container starts again, and when its
  * node or its daemon is back.
  */
-final class ContainerLog implements Runnable {
+final class ContainerLog {
 
 	/**
 	 * The {@code tail} with which the web UI resumes a log. A daemon scans the whole log
@@ -52,8 +53,6 @@ final class ContainerLog implements Runnable {
 
 	private final CancellableRequest call;
 
-	private volatile @Nullable Thread thread;
-
 	/** The log was read to its end a moment ago. */
 	private boolean isAtEnd;
 
@@ -63,6 +62,15 @@ final class ContainerLog implements Runnable {
 	/** The failure that the client knows of. */
 	private @Nullable ErrorCode told;
 
+	/** The container is gone, so the lines come from the copy that its host has kept. */
+	private boolean isKept;
+
+	/**
+	 * Whether a successor may yet start; {@code null} if the client reads no replaced
+	 * containers.
+	 */
+	private @Nullable BooleanSupplier isChanging;
+
 	ContainerLog(StreamedContainer container, LogQuery query, LogFeed feed, Source source) {
 		this.container = container;
 		this.query = query;
@@ -71,22 +79,18 @@ final class ContainerLog implements Runnable {
 		this.call = new CancellableRequest(source.cluster());
 	}
 
-	@Override
-	public void run() {
-		this.thread = Thread.currentThread();
-		try {
-			if (read(false) && this.query.follow()) {
-				this.feed.live();
-				follow();
-			}
+	/** Reads the log of a container that exists. */
+	void readPresent(@Nullable BooleanSupplier isChanging) throws InterruptedException {
+		this.isChanging = isChanging;
+		if (read(false) && this.query.follow()) {
+			this.feed.live();
+			follow();
 		}
-		catch (InterruptedException ex) {
-			// the client has disconnected
-			Thread.currentThread().interrupt();
-		}
-		finally {
-			this.feed.end();
-		}
+	}
+
+	void readKept() throws InterruptedException {
+		this.isKept = true;
+		read(false);
 	}
 
 	private void follow() throws InterruptedException {
@@ -111,14 +115,21 @@ final class ContainerLog implements Runnable {
 	/** A daemon ends the log of a container that stops. */
 	private void awaitStart() throws InterruptedException {
 		String state = this.source.states().apply(this.container);
+		boolean hasTold = false;
 		for (int checks = 0; !this.call.isClosed() && state != null && !RUNNING.contains(state); checks++) {
-			// a restart takes a moment
-			if (checks == 2 && !state.equals("restarting")) {
+			// a restart takes a moment, and so does the news of a change's last start
+			checks = awaitsSuccessor() ? 0 : checks;
+			if (checks >= 2 && !hasTold && !state.equals("restarting")) {
+				hasTold = true;
 				tell(this.container.name() + " does not run: its log goes on when it starts", state);
 			}
 			Thread.sleep(this.source.times().shortest());
 			state = this.source.states().apply(this.container);
 		}
+	}
+
+	private boolean awaitsSuccessor() {
+		return this.query.follow() && this.isChanging != null && this.isChanging.getAsBoolean();
 	}
 
 	/** Reads the log to its end. Returns {@code false} if there is no more to come. */
@@ -129,7 +140,7 @@ final class ContainerLog implements Runnable {
 				return false;
 			}
 			if (response.isError()) {
-				return refused(NodeResponse.Answered.of(response));
+				return refused(NodeResponse.Answered.of(response), follow);
 			}
 			this.told = null;
 			copy(response, follow);
@@ -150,13 +161,8 @@ final class ContainerLog implements Runnable {
 	}
 
 	private EngineRequest request(boolean follow) {
-		LogQuery.Search search = this.query.search();
-		DockerPath path = (search != null) ? search.addTo(LogSearchFilter.SEARCH, this.container, this.position)
-				: DockerPath.of("containers", this.container.reference(), "logs")
-					.with("stdout", 1)
-					.with("stderr", 1)
-					.with("timestamps", 1);
-		path = path.with("follow", follow ? 1 : null);
+		DockerPath path = this.query.pathOf(this.container, this.position, this.isKept)
+			.with("follow", follow ? 1 : null);
 		if (this.position.isBegun()) {
 			path = path.with("since", this.position.since())
 				.with("until", this.query.until())
@@ -175,7 +181,7 @@ final class ContainerLog implements Runnable {
 
 	private void copy(EngineResponse response, boolean follow) throws IOException, InterruptedException {
 		boolean isWanted = follow || this.query.wantsOld();
-		if (this.query.search() != null) {
+		if (this.isKept || this.query.search() != null) {
 			new FoundLines(this.container, this.position, this.feed).copy(response.body(), isWanted);
 			return;
 		}
@@ -197,13 +203,36 @@ final class ContainerLog implements Runnable {
 	 * Handles an error from the daemon, or from the rights check on its node. Returns
 	 * whether to try again.
 	 */
-	private boolean refused(NodeResponse.Answered answer) throws InterruptedException {
+	private boolean refused(NodeResponse.Answered answer, boolean follow) throws InterruptedException {
+		if (this.isKept) {
+			// its host has kept nothing
+			return false;
+		}
+		// a daemon answers 409 during a removal
+		if (this.isChanging != null && (answer.status() == 404 || answer.status() == 409)) {
+			finishRemoved(follow);
+			return false;
+		}
 		if (answer.status() == 404) {
 			tell(this.position.isBegun() ? this.container.name() + " was removed" : answer.errorMessage(), "removed");
 			return false;
 		}
 		tell(answer.errorMessage(), null);
 		return answer.status() >= 500 && answer.status() != 501;
+	}
+
+	/**
+	 * Reads the rest. A client may end with its last container, so it learns of the
+	 * successors first.
+	 */
+	private void finishRemoved(boolean follow) throws InterruptedException {
+		this.isKept = true;
+		read(follow);
+		this.feed.live();
+		while (awaitsSuccessor()) {
+			Thread.sleep(this.source.times().shortest());
+		}
+		tell(this.container.name() + " was removed", "removed");
 	}
 
 	private boolean failed(ErrorCode errorCode, String reason) throws InterruptedException {
@@ -219,13 +248,9 @@ final class ContainerLog implements Runnable {
 		this.feed.tell(((state != null) ? json.with("state", state) : json).line());
 	}
 
-	/** Ends the reader. Any thread may call this. */
+	/** Cancels the open request. Any thread may call this. */
 	void close() {
 		this.call.close();
-		Thread thread = this.thread;
-		if (thread != null) {
-			thread.interrupt();
-		}
 	}
 
 	/**

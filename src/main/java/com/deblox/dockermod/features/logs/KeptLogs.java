@@ -7,7 +7,10 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,6 +26,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -40,9 +44,13 @@ public final class KeptLogs {
 
 	private static final Duration TIME = Duration.ofSeconds(10);
 
+	private static final int LAST_LINES = 100;
+
+	private static final int LAST_CHARACTERS = 32_000;
+
 	private final Cluster cluster;
 
-	KeptLogs(Cluster cluster) {
+	public KeptLogs(Cluster cluster) {
 		this.cluster = cluster;
 	}
 
@@ -81,6 +89,37 @@ public final class KeptLogs {
 		catch (IOException ex) {
 			throw new EngineException(ErrorCode.ENGINE_BROKE_OFF, node,
 					"A kept log of " + node + " broke off: try again", ex);
+		}
+	}
+
+	/**
+	 * Reads the ends of some logs, with the rights of a client.
+	 * @param containers {@code node/id} of each container, by any key
+	 * @return the last lines by the same keys, without the logs that no host has for the
+	 * client. A sentence in brackets says why lines are missing
+	 */
+	public Map<String, String> lastLines(Map<String, String> containers, RequestContext context) {
+		Map<String, String> logs = new ConcurrentSkipListMap<>();
+		Concurrently.forEach(List.copyOf(containers.entrySet()), (container) -> {
+			String[] reference = container.getValue().split("/", 2);
+			lastLines(new NodeName(reference[0]), reference[1], context)
+				.ifPresent((text) -> logs.put(container.getKey(), text));
+		});
+		return logs;
+	}
+
+	private Optional<String> lastLines(NodeName node, String id, RequestContext context) {
+		StringBuilder text = new StringBuilder();
+		try {
+			String loss = read(node, id, LAST_LINES, context,
+					(line) -> text.append(text.isEmpty() ? "" : "\n")
+						.append(line.text())
+						.delete(0, Math.max(0, text.length() - LAST_CHARACTERS)));
+			return Optional.ofNullable(loss)
+				.map((reason) -> (text.isEmpty() && !reason.isEmpty()) ? "[" + reason + "]" : text.toString());
+		}
+		catch (EngineException ex) {
+			return Optional.of("[" + ex.getMessage() + "]");
 		}
 	}
 
@@ -126,6 +165,7 @@ public final class KeptLogs {
 					JsonMapper.shared().treeToValue(log, KeptLog.class)));
 	}
 
+	/** Whether a node is known, and new enough. */
 	boolean areKeptBy(NodeName node) {
 		return keepers().map(Node::name).anyMatch(node::equals);
 	}

@@ -66,6 +66,10 @@ final class LogFeed {
 
 	private long hits;
 
+	private long searchedBefore;
+
+	private long hitsBefore;
+
 	LogFeed(ReentrantLock lock, Condition changed, @Nullable StreamedContainer container, boolean lossy, int capacity) {
 		this.lock = lock;
 		this.changed = changed;
@@ -140,11 +144,19 @@ final class LogFeed {
 	void searched(long lines, long hits, Instant time) {
 		change(() -> {
 			if (this.historic) {
-				this.searched = lines;
-				this.hits = hits;
+				this.searched = this.searchedBefore + lines;
+				this.hits = this.hitsBefore + hits;
 			}
 			this.reached = time;
 			this.heardAt = System.nanoTime();
+		});
+	}
+
+	/** Another log follows, whose search counts from zero. */
+	void nextLog() {
+		change(() -> {
+			this.searchedBefore = this.searched;
+			this.hitsBefore = this.hits;
 		});
 	}
 

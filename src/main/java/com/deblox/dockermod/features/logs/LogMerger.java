@@ -38,6 +38,8 @@ final class LogMerger {
 
 	private boolean closed;
 
+	private boolean expectsMore;
+
 	private long progressAt = System.nanoTime();
 
 	private long progressOf;
@@ -52,15 +54,38 @@ final class LogMerger {
 	}
 
 	/**
-	 * Adds a log. Call this before the first {@link #next()}.
+	 * Adds a log. After the first {@link #next()}, that needs {@link #expectMore()}.
 	 * @param container the container, or {@code null} for what is not about one
 	 * @param lossy whether new lines replace old ones that the client leaves unread
 	 * @param logs the number of logs that there will be
 	 */
 	LogFeed add(@Nullable StreamedContainer container, boolean lossy, int logs) {
 		LogFeed feed = new LogFeed(this.lock, this.changed, container, lossy, CAPACITY / Math.max(1, logs));
-		this.feeds.add(feed);
-		return feed;
+		this.lock.lock();
+		try {
+			if (!this.historic) {
+				this.feeds.removeIf(LogFeed::isOver);
+			}
+			if (this.closed) {
+				feed.close();
+			}
+			this.feeds.add(feed);
+			return feed;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Goes on after the last log has ended. Call this before the first {@link #next()}.
+	 */
+	void expectMore() {
+		this.expectsMore = true;
+	}
+
+	private boolean isOver() {
+		return !this.expectsMore && this.feeds.stream().allMatch(LogFeed::isOver);
 	}
 
 	/** Waits for the next lines. Returns {@code null} when all logs have ended. */
@@ -73,7 +98,7 @@ final class LogMerger {
 				if (!lines.isEmpty()) {
 					return lines.toString();
 				}
-				if (this.feeds.stream().allMatch(LogFeed::isOver)) {
+				if (isOver()) {
 					return null;
 				}
 				this.changed.awaitNanos(wait);
@@ -112,7 +137,7 @@ final class LogMerger {
 		if (this.searches) {
 			addProgress(lines, now);
 		}
-		if (!this.historic && this.feeds.stream().anyMatch((feed) -> !feed.isOver())) {
+		if (!this.historic && !isOver()) {
 			lines.append("{\"live\":true}\n");
 		}
 	}

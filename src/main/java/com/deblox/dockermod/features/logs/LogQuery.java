@@ -82,6 +82,49 @@ record LogQuery(@Nullable Integer tail, @Nullable String since, @Nullable String
 	}
 
 	/**
+	 * Whether it is about a time or a text, and not only about the present containers.
+	 */
+	boolean looksBack() {
+		return wantsOld() && (this.since != null || this.until != null || this.search != null);
+	}
+
+	boolean wantsLinesOf(KeptLog.Content log) {
+		return wantsOld() && log.lines() > 0 && beginsBefore(log.last())
+				&& !timeOf(this.until, Instant.MAX).isBefore(Instant.ofEpochMilli(log.first()));
+	}
+
+	boolean wantsLossOf(KeptLog.Content log) {
+		return !log.loss().isEmpty() && beginsBefore(log.first()) && (this.tail == null || this.tail > log.lines());
+	}
+
+	private boolean beginsBefore(long millis) {
+		return timeOf(this.since, Instant.MIN).isBefore(Instant.ofEpochMilli(millis));
+	}
+
+	/** Returns the query with a start time in the place of its {@code tail}. */
+	LogQuery withoutTail(Instant start) {
+		boolean isLater = this.tail != null && beginsBefore(start.toEpochMilli());
+		return new LogQuery(null, isLater ? DockerFormat.unixTime(start) : this.since, this.until, this.follow,
+				this.search);
+	}
+
+	/** Returns the request for a log, without its part. */
+	DockerPath pathOf(StreamedContainer container, LogPosition position, boolean isKept) {
+		if (this.search != null) {
+			return this.search.addTo(isKept ? KeptLogFilter.LINES : LogSearchFilter.SEARCH, container, position);
+		}
+		return isKept ? resume(KeptLogFilter.LINES.with("container", container.id()), position)
+				: DockerPath.of("containers", container.reference(), "logs")
+					.with("stdout", 1)
+					.with("stderr", 1)
+					.with("timestamps", 1);
+	}
+
+	private static DockerPath resume(DockerPath path, LogPosition position) {
+		return position.isBegun() ? path.with("after", position.timestamp()).with("skip", position.lines()) : path;
+	}
+
+	/**
 	 * Adds the part of the log to the path of a request. One old line is always read: it
 	 * shows where the new ones begin.
 	 */
@@ -144,8 +187,7 @@ record LogQuery(@Nullable Integer tail, @Nullable String since, @Nullable String
 				.with("search", this.text)
 				.with("regex", this.regex ? 1 : null)
 				.with("context", this.context);
-			return position.isBegun() ? search.with("after", position.timestamp()).with("skip", position.lines())
-					: search;
+			return resume(search, position);
 		}
 
 	}

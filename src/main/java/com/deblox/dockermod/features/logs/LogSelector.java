@@ -37,6 +37,34 @@ record LogSelector(List<String> references, List<String> projects, String terms)
 		return selected;
 	}
 
+	boolean isEmpty() {
+		return this.references.isEmpty() && this.projects.isEmpty() && this.terms.isBlank();
+	}
+
+	LogSelector withReferences(List<String> references) {
+		return new LogSelector(references, this.projects, this.terms);
+	}
+
+	/** Leaves out the ids of these containers, which can mean no other one. */
+	LogSelector withoutIdsOf(List<ContainerEntry> containers) {
+		return withReferences(this.references.stream()
+			.filter((reference) -> containers.stream()
+				.noneMatch((one) -> one.id().startsWith(nameIn(reference)) && !one.name().equals(nameIn(reference))))
+			.toList());
+	}
+
+	/** Leaves out the parts by which these containers were found. */
+	LogSelector withoutMatchesOf(List<ContainerEntry> containers) {
+		return new LogSelector(
+				withoutIdsOf(containers).references.stream()
+					.filter((reference) -> containers.stream().noneMatch((one) -> means(reference, one)))
+					.toList(),
+				this.projects.stream()
+					.filter((project) -> containers.stream().noneMatch((one) -> isIn(project, one)))
+					.toList(),
+				containers.isEmpty() ? this.terms : "");
+	}
+
 	/** Returns the test for the containers that match, and that the caller may see. */
 	Predicate<ContainerEntry> matcher(Caller caller) {
 		Predicate<ContainerEntry> matches = this.terms.isBlank() ? this::isNamed : SearchTerms.parse(this.terms);
@@ -44,19 +72,24 @@ record LogSelector(List<String> references, List<String> projects, String terms)
 	}
 
 	private boolean isNamed(ContainerEntry container) {
-		return isInProjects(container) || this.references.stream().anyMatch((reference) -> means(reference, container));
+		return this.projects.stream().anyMatch((project) -> isIn(project, container))
+				|| this.references.stream().anyMatch((reference) -> means(reference, container));
 	}
 
-	boolean isInProjects(ContainerEntry container) {
+	private static boolean isIn(String wanted, ContainerEntry container) {
 		String project = container.labels().get(Labels.PROJECT);
-		return project != null && (this.projects.contains(project)
-				|| this.projects.contains(project + "/" + container.labels().getOrDefault(Labels.SERVICE, "")));
+		return project != null && (wanted.equals(project)
+				|| wanted.equals(project + "/" + container.labels().getOrDefault(Labels.SERVICE, "")));
+	}
+
+	private static String nameIn(String reference) {
+		return reference.substring(reference.indexOf('/') + 1);
 	}
 
 	/** A name such as {@code db} must not match an id by chance. */
-	static boolean means(String reference, ContainerEntry container) {
+	private static boolean means(String reference, ContainerEntry container) {
 		int slash = reference.indexOf('/');
-		String name = reference.substring(slash + 1);
+		String name = nameIn(reference);
 		return (slash <= 0 || container.node().value().equals(reference.substring(0, slash)))
 				&& (TemporaryName.lasting(container.name()).equals(name)
 						|| (name.length() >= DockerFormat.SHORT_ID && container.id().startsWith(name)));

@@ -10,7 +10,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ LogsController.class, LiveLogs.class, LogSearchFilter.class, KeptLogs.class, KeptLogFilter.class })
+@Import({ LogsController.class, LiveLogs.class, LogFinder.class, Successions.class, LogSearchFilter.class,
+		KeptLogs.class, KeptLogFilter.class })
 @EnableConfigurationProperties(KeptLogProperties.class)
 class LogsConfiguration {
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.logs;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.streams.ClientStreams;
@@ -11,6 +12,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -41,22 +43,26 @@ class LogsController {
 		List<String> containers = (selected.container() != null) ? selected.container() : List.of();
 		ObservedRequests.readsLogs(request,
 				containers.subList(0, Math.min(containers.size(), LiveLogs.MOST_OF_REQUEST)));
+		LogSelector selector = new LogSelector(containers, Objects.requireNonNullElse(selected.project(), List.of()),
+				Objects.requireNonNullElse(selected.q(), ""));
 		this.responses.send(request, response, follow,
-				() -> this.logs.open(containers, selected.q(), query, requestContext, ClientStreams.isSocket(request),
-						(matches) -> ObservedRequests.readsLogs(request, matches)));
+				() -> this.logs.open(selector, query, Boolean.TRUE.equals(selected.replaced()), requestContext,
+						ClientStreams.isSocket(request), (matches) -> ObservedRequests.readsLogs(request, matches)));
 	}
 
 	/**
-	 * The text parameters of a request for logs.
+	 * The parameters that select logs and lines.
 	 *
 	 * @param container ids, names, or {@code node/name}
+	 * @param project compose projects, or {@code project/service}
 	 * @param q a search for containers instead
+	 * @param replaced whether to add replaced containers and their successors
 	 * @param since the time of the first line
 	 * @param until the time of the last line
 	 * @param search a text or a regular expression to find in the logs
 	 */
-	record LogParameters(@Nullable List<String> container, @Nullable String q, @Nullable String since,
-			@Nullable String until, @Nullable String search) {
+	record LogParameters(@Nullable List<String> container, @Nullable List<String> project, @Nullable String q,
+			@Nullable Boolean replaced, @Nullable String since, @Nullable String until, @Nullable String search) {
 	}
 
 }

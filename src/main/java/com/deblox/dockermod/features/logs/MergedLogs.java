@@ -1,9 +1,17 @@
 package com.deblox.dockermod.features.logs;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.core.streams.ContainerSelection;
 import com.deblox.dockermod.core.streams.JsonLine;
 import com.deblox.dockermod.core.streams.JsonLines;
@@ -24,48 +32,145 @@ final class MergedLogs implements JsonLines {
 
 	private final LogMerger merger;
 
-	private final List<ContainerLog> logs = new ArrayList<>();
+	/** The logs that are being read, by the references of their containers. */
+	private final Map<String, ContainerLog> logs = new ConcurrentHashMap<>();
+
+	private final ExecutorService threads = Executors
+		.newThreadPerTaskExecutor(Thread.ofVirtual().name("log").factory());
+
+	/** The lines that come before those of any log. */
+	private final StringBuilder preamble = new StringBuilder();
+
+	private final LogQuery query;
+
+	private final ContainerLog.Source source;
 
 	private final boolean toWebUi;
+
+	private final int count;
 
 	private final Runnable closed;
 
 	/**
-	 * Starts reading the logs.
+	 * Creates the lines without any log. Add those before the first {@link #next()}.
 	 * @param toWebUi whether the client is the web UI, which skips lines when there are
 	 * too many. Any other client gets all, as fast as it reads
+	 * @param count the number of logs that will be read at the same time
 	 * @param closed runs when the client needs no more logs, perhaps more than once
 	 */
-	MergedLogs(ContainerSelection selection, LogQuery query, ContainerLog.Source source, boolean toWebUi,
-			Runnable closed) {
+	MergedLogs(LogQuery query, ContainerLog.Source source, boolean toWebUi, int count, Runnable closed) {
 		this.merger = new LogMerger(LogMerger.Patience.USUAL, query.search() != null);
+		this.query = query;
+		this.source = source;
 		this.toWebUi = toWebUi;
+		this.count = count;
 		this.closed = closed;
-		int count = selection.containers().size();
-		LogFeed notices = this.merger.add(null, false, 1);
-		for (StreamedContainer container : selection.containers()) {
-			this.logs.add(new ContainerLog(container, query, this.merger.add(container, toWebUi, count), source));
-		}
-		Thread.ofVirtual().name("log-notices").start(() -> tell(selection.failures(), notices));
-		this.logs.forEach((log) -> Thread.ofVirtual().name("log").start(log));
 	}
 
-	private static void tell(List<EngineException> failures, LogFeed notices) {
-		try {
-			for (EngineException failure : failures) {
-				notices.tell(new JsonLine().with("notice", failure.getMessage()).line());
+	void tell(JsonLine line) {
+		this.preamble.append(line.line());
+	}
+
+	/**
+	 * Adds the log of a container that exists.
+	 * @param isChanging whether a successor may yet start, or {@code null} if the client
+	 * reads no replaced containers
+	 */
+	void add(StreamedContainer container, @Nullable BooleanSupplier isChanging) {
+		if (isChanging != null) {
+			tell(added("present", container));
+		}
+		LogFeed feed = this.merger.add(container, this.toWebUi, this.count);
+		ContainerLog log = open(container, this.query, feed);
+		start(() -> log.readPresent(isChanging), feed::end);
+	}
+
+	/** Adds kept logs that follow each other in time. */
+	void addKept(List<StreamedContainer> series) {
+		series.forEach((container) -> tell(added("replaced", container)));
+		LogFeed feed = this.merger.add(null, false, this.count);
+		start(() -> {
+			for (StreamedContainer container : series) {
+				open(container, this.query, feed).readKept();
+				this.logs.remove(container.reference());
+				feed.nextLog();
 			}
+		}, feed::end);
+	}
+
+	/** Runs a task that calls {@link #addStarted}, until the client leaves. */
+	void watch(BackgroundTask.Work task) {
+		this.merger.expectMore();
+		start(task, this.merger::close);
+	}
+
+	/**
+	 * Adds a container that has started after the request, unless its log is being read.
+	 */
+	void addStarted(StreamedContainer container, LogQuery query, BooleanSupplier isChanging,
+			Supplier<PermitPool.Permit> permits) throws InterruptedException {
+		if (this.logs.containsKey(container.reference())) {
+			return;
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+		LogFeed feed = this.merger.add(container, this.toWebUi, ContainerSelection.MOST);
+		feed.tell(added("present", container).line());
+		try {
+			PermitPool.Permit permit = permits.get();
+			ContainerLog log = open(container, query, feed);
+			start(() -> log.readPresent(isChanging), () -> {
+				this.logs.remove(container.reference());
+				permit.close();
+				feed.end();
+			});
 		}
-		finally {
-			notices.end();
+		catch (EngineException ex) {
+			feed.tell(
+					new JsonLine().with("notice", "The log of " + container.name() + " is left out. " + ex.getMessage())
+						.line());
+			feed.end();
+		}
+	}
+
+	private static JsonLine added(String kind, StreamedContainer container) {
+		return new JsonLine().with("added", kind).with(container);
+	}
+
+	private ContainerLog open(StreamedContainer container, LogQuery query, LogFeed feed) {
+		ContainerLog log = new ContainerLog(container, query, feed, this.source);
+		this.logs.put(container.reference(), log);
+		if (this.threads.isShutdown()) {
+			log.close();
+		}
+		return log;
+	}
+
+	private void start(BackgroundTask.Work work, Runnable end) {
+		try {
+			this.threads.execute(() -> {
+				try {
+					work.run();
+				}
+				catch (InterruptedException ex) {
+					// the client has disconnected
+					Thread.currentThread().interrupt();
+				}
+				finally {
+					end.run();
+				}
+			});
+		}
+		catch (RejectedExecutionException ex) {
+			end.run();
 		}
 	}
 
 	@Override
 	public @Nullable String next() throws InterruptedException {
+		if (!this.preamble.isEmpty()) {
+			String lines = this.preamble.toString();
+			this.preamble.setLength(0);
+			return lines;
+		}
 		if (this.toWebUi && this.merger.isLive()) {
 			Thread.sleep(MILLIS_BETWEEN_MESSAGES);
 		}
@@ -80,7 +185,9 @@ final class MergedLogs implements JsonLines {
 	@Override
 	public void close() {
 		this.merger.close();
-		this.logs.forEach(ContainerLog::close);
+		this.threads.shutdown();
+		this.logs.values().forEach(ContainerLog::close);
+		this.threads.shutdownNow();
 		this.closed.run();
 	}
 

@@ -18,7 +18,8 @@
  */
 @ApplicationModule(id = "logs",
 		allowedDependencies = { "index", "routing", "streams", "rest", "security", "web", "bytes", "capacity", "docker",
-				"engine", "formats", "client", "labels", "membership", "settings", "storage", "tasks" })
+				"engine", "formats", "client", "labels", "membership", "settings", "storage", "tasks", "holds",
+				"replication" })
 @NullMarked
 package com.deblox.dockermod.features.logs;
 

@@ -169,7 +169,7 @@ record TargetCopy(DataHost host, MoveJournal journal) {
 		else {
 			eraseFolders(others);
 		}
-		Concurrently.forEach(containers, (row) -> this.host.client().remove(row.id()));
+		Concurrently.forEach(containers, (row) -> this.host.client().removeKeepingLog(row.id()));
 		removeHelpers();
 		volumes.forEach((volume) -> this.host.delete("volumes", volume.name()));
 		SourceCopy.removeNetworks(this.host, this.journal.places().newNetworks());

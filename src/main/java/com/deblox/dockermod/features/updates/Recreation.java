@@ -195,7 +195,7 @@ final class Recreation {
 		tied.forEach((one) -> attempt(one.name(), errors, () -> this.retirement.start(one.id(), starter)));
 		for (Pair pair : pairs.reversed()) {
 			if (errors.isEmpty()) {
-				attempt(pair.name(), errors, () -> this.client.removeWithVolumes(pair.id()));
+				attempt(pair.name(), errors, () -> this.client.removeWithVolumesKeepingLog(pair.id()));
 			}
 		}
 		return errors.isEmpty() ? null : errors.getFirst();

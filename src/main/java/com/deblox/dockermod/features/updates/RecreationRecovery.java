@@ -195,7 +195,7 @@ final class RecreationRecovery implements Journals {
 	private void adopt(Recreation.Pair pair) {
 		ContainerDetails created = this.client.inspect(pair.id());
 		if (!created.name().equals(pair.name())) {
-			this.client.remove(pair.oldId());
+			this.client.removeKeepingLog(pair.oldId());
 			this.client.rename(pair.id(), pair.name());
 		}
 		runs(pair, created, true);

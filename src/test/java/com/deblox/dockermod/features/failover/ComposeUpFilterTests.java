@@ -326,7 +326,7 @@ class ComposeUpFilterTests {
 		assertThat(daemon.asked.stream()
 			.filter((one) -> !one.isRead())
 			.map((one) -> one.path().withVersion(null).toString()))
-			.containsExactly("/containers/" + old + "?force=1", "/networks/" + NETWORK);
+			.containsExactly("/containers/" + old + "?force=1&keeplog=1", "/networks/" + NETWORK);
 	}
 
 	private String add(String service, String node, @Nullable String traits, String... files) {

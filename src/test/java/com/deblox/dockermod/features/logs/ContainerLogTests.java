@@ -20,7 +20,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.core.streams.ContainerSelection;
 import com.deblox.dockermod.core.streams.SilentStream;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import org.jspecify.annotations.Nullable;
@@ -80,11 +79,10 @@ class ContainerLogTests {
 	}
 
 	private void open(Engine engine, LogQuery query) {
-		this.logs = new MergedLogs(new ContainerSelection(List.of(WEB), List.of()), query,
-				new ContainerLog.Source(engine, (id) -> this.state, Requests.ORIGIN,
-						new ContainerLog.Times(Duration.ofMillis(1), Duration.ofMillis(4))),
-				false, () -> {
+		this.logs = new MergedLogs(query, new ContainerLog.Source(engine, (id) -> this.state, Requests.ORIGIN,
+				new ContainerLog.Times(Duration.ofMillis(1), Duration.ofMillis(4))), false, 1, () -> {
 				});
+		this.logs.add(WEB, null);
 	}
 
 	private MergedLogs logs() {

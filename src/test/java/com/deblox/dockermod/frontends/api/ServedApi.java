@@ -22,6 +22,8 @@ import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.events.ClusterEvents;
 import com.deblox.dockermod.core.events.EventsNode;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.IndexFixtures;
@@ -235,6 +237,11 @@ public abstract class ServedApi {
 		@Bean
 		ClusterCheck clusterCheckup(TestNode node) {
 			return DoctorFixtures.on(node);
+		}
+
+		@Bean
+		Holds changes() {
+			return new TestHolds("node1").holds;
 		}
 
 		@Bean

@@ -221,8 +221,8 @@ public final class DeployHistory {
 	}
 
 	/**
-	 * Forgets a deploy that only repeats the last one, which gets its volumes and logs.
-	 * It stays if it tells an unfinished one that it is superseded.
+	 * Forgets a deploy that only repeats the last one, which gets its volumes and
+	 * replaced containers. It stays if it tells an unfinished one that it is superseded.
 	 */
 	public void mergeRepeated(Deploy deploy) {
 		DeployReport report = deploy.described();
@@ -232,7 +232,8 @@ public final class DeployHistory {
 			.filter((last) -> deploy.repeats(last) && unfinished(deploy.project()).isEmpty())
 			.ifPresent((last) -> {
 				DeployReport merged = last.described()
-					.ended(report.services(), report.logs().isEmpty() ? last.described().logs() : report.logs());
+					.ended(report.services(),
+							report.replaced().isEmpty() ? last.described().replaced() : report.replaced());
 				if (!merged.equals(last.report())) {
 					put(last.withReport(merged));
 				}

@@ -16,42 +16,50 @@ import org.jspecify.annotations.Nullable;
  * @param changes what has happened to each service that has changed, without any value
  * @param newImages the ids of the images that it has given to running services
  * @param services the services after it
- * @param logs the last lines of the replicas that it has replaced, by their names
+ * @param logs the last lines of the replicas that it has replaced, by their names. Only
+ * older nodes write them
+ * @param replaced {@code node/id} of these replicas, whose hosts keep their logs
  * @param pulled the images that the deploys of the project have pulled or built, and not
  * removed yet
  */
-public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author,
-		Map<String, String> changes, List<String> newImages, Map<String, Service> services, Map<String, String> logs,
+public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author, Map<String, String> changes, List<String> newImages,
+		Map<String, Service> services, Map<String, String> logs, Map<String, String> replaced,
 		@Nullable Failure failure, List<Deploy.Image> pulled) {
+
+	/** The most replicas in {@link #replaced}. */
+	public static final int MOST_REPLACED = 32;
 
 	static final DeployReport NONE = of("", null);
 
-	/** Accepts the reports of older nodes, which lack {@code pulled}. */
+	/**
+	 * Accepts the reports of older nodes, which lack {@code replaced} and {@code pulled}.
+	 */
 	public DeployReport {
+		replaced = Objects.requireNonNullElse(replaced, Map.of());
 		pulled = Objects.requireNonNullElse(pulled, List.of());
 	}
 
 	public static DeployReport of(String commit, @Nullable String author) {
-		return new DeployReport(commit, author, Map.of(), List.of(), Map.of(), Map.of(), null, List.of());
+		return new DeployReport(commit, author, Map.of(), List.of(), Map.of(), Map.of(), Map.of(), null, List.of());
 	}
 
 	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
-		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.failure,
+		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.replaced, this.failure,
 				this.pulled);
 	}
 
-	public DeployReport ended(Map<String, Service> services, Map<String, String> logs) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, logs, this.failure,
+	public DeployReport ended(Map<String, Service> services, Map<String, String> replaced) {
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, this.logs, replaced, this.failure,
 				this.pulled);
 	}
 
 	DeployReport with(Failure failure) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs, this.replaced,
 				failure, this.pulled);
 	}
 
 	public DeployReport withPulled(List<Deploy.Image> pulled) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs, this.replaced,
 				this.failure, pulled);
 	}
 

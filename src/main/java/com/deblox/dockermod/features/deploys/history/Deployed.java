@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -24,19 +25,24 @@ public record Deployed(long number, String time, String by, @Nullable String aut
 
 	/**
 	 * Adds the files or the logs only if the client has named the number of this deploy.
+	 * @param lastLines reads the kept logs of the replaced containers
 	 */
-	public static Deployed of(Deploy deploy, List<String> lostImages, @Nullable Long withFiles,
-			@Nullable Long withLogs) {
+	public static Deployed of(Deploy deploy, List<String> lostImages, @Nullable Long withFiles, @Nullable Long withLogs,
+			UnaryOperator<Map<String, String>> lastLines) {
 		Map<String, String> images = new TreeMap<>();
 		deploy.images().forEach((service, image) -> images.put(service, image.name()));
 		DeployReport report = deploy.described();
 		DeployReport.Failure failure = report.failure();
 		boolean hasLogs = withLogs != null && withLogs == deploy.number();
-		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(),
-				report.author(), images, deploy.rollbackTo(),
-				(withFiles != null && withFiles == deploy.number()) ? deploy.files() : null, report.commit(),
-				report.changes(), deploy.state() != Deploy.State.DONE, (failure != null) ? failure.error() : null,
-				(failure != null && hasLogs) ? failure.log() : null, hasLogs ? report.logs() : null, lostImages);
+		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), report.author(), images,
+				deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null,
+				report.commit(), report.changes(), deploy.state() != Deploy.State.DONE,
+				(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
+				hasLogs ? logsOf(report, lastLines) : null, lostImages);
+	}
+
+	private static Map<String, String> logsOf(DeployReport report, UnaryOperator<Map<String, String>> lastLines) {
+		return report.replaced().isEmpty() ? report.logs() : lastLines.apply(report.replaced());
 	}
 
 }

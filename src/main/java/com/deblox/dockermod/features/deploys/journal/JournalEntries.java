@@ -57,9 +57,9 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 
 	/**
 	 * Describes what runs now.
-	 * @param logs the last lines of the replaced containers, by their names
+	 * @param replaced {@code node/id} of the replaced containers, by their names
 	 */
-	public Deploy success(DeployRun run, Deploy running, List<DeployStep> waitingSteps, Map<String, String> logs) {
+	public Deploy success(DeployRun run, Deploy running, List<DeployStep> waitingSteps, Map<String, String> replaced) {
 		List<String> waiting = waitingSteps.stream().map(DeployStep::service).toList();
 		Map<String, List<ContainerSummary>> now = this.containers.list(run.project(), run.context());
 		waiting.forEach(now::remove);
@@ -90,11 +90,11 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			last.described().services().forEach(services::putIfAbsent);
 			versions.keySet().removeIf(run::spares);
 			last.versions().forEach(versions::putIfAbsent);
-			return running.withReport(running.described().ended(services, logs))
+			return running.withReport(running.described().ended(services, replaced))
 				.succeeded(last.images(), last.overlapping(), last.waiting(), versions);
 		}
 		boolean keepsImages = run.request().origin() != Origin.OPENED;
-		return running.withReport(running.described().ended(services, logs))
+		return running.withReport(running.described().ended(services, replaced))
 			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),
 					findOverlapping(run, now), waiting, versions);
 	}

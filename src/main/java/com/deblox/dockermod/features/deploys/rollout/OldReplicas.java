@@ -3,9 +3,11 @@ package com.deblox.dockermod.features.deploys.rollout;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -17,6 +19,7 @@ import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 
 /**
@@ -72,11 +75,26 @@ final class OldReplicas {
 			this.state.checkWanted();
 			stopServing(List.of(client.inspect(one.id())), one.label(Labels.SERVICE));
 			new Retirement(client).discard(one.id());
-			this.progress.print(one.name(), "Removed the old one, whose host has a full disk");
+			this.progress.print(one.name(), "Removed the old one, because "
+					+ hostsOf(one).filter(this.state::isFull).findFirst().map(NodeName::value).orElse("its host")
+					+ " has a full disk");
 			this.unnamed.stream()
 				.filter((successor) -> one.equals(successor.old()))
 				.forEach((successor) -> client.rename(successor.id(), successor.name()));
 		}
+	}
+
+	/** Returns {@code node/id} of each retired container, by its name. */
+	Map<String, String> references() {
+		Set<String> retired = this.state.retired();
+		Map<String, String> references = new TreeMap<>();
+		this.state.before()
+			.stream()
+			.filter((one) -> retired.contains(one.id()))
+			.limit(DeployReport.MOST_REPLACED)
+			.forEach((one) -> hostsOf(one).findFirst()
+				.ifPresent((host) -> references.put(one.name(), host + "/" + one.id())));
+		return references;
 	}
 
 	private void stopServing(List<ContainerDetails> replicas, String service) {
@@ -120,9 +138,14 @@ final class OldReplicas {
 	}
 
 	private boolean isOnFullDisk(ContainerDetails old) {
+		return hostsOf(old).anyMatch(this.state::isFull);
+	}
+
+	private Stream<NodeName> hostsOf(ContainerDetails old) {
 		return this.journal.replicas()
 			.stream()
-			.anyMatch((one) -> one.name().equals(old.name()) && this.state.isFull(new NodeName(one.node())));
+			.filter((one) -> one.name().equals(old.name()))
+			.map((one) -> new NodeName(one.node()));
 	}
 
 	private void stop(ContainerDetails old) {

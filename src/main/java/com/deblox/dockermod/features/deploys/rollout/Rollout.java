@@ -116,11 +116,9 @@ public final class Rollout {
 		finish(this.run.plan().steps().stream().filter((step) -> !first.contains(step)).toList());
 	}
 
-	/** Returns the last lines of the replaced containers, by their names. */
-	public Map<String, String> readOldLogs() {
-		Set<String> retired = this.state.retired();
-		return ReplacedLogs.read(this.run, this.state.before().stream().filter((one) -> retired.contains(one.id())),
-				this.state.client());
+	/** Returns {@code node/id} of the replaced containers, by their names. */
+	public Map<String, String> replaced() {
+		return this.old.references();
 	}
 
 	private void load(DeployData data, ContainerSummary row) {

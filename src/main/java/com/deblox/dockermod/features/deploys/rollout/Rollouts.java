@@ -18,12 +18,12 @@ public record Rollouts(ComposeCalls compose, ProjectContainers containers, Deplo
 
 	/**
 	 * Changes one service after the other, and keeps the old containers for a rollback.
-	 * @return the last lines of the replaced containers, by their names
+	 * @return {@code node/id} of the replaced containers, by their names
 	 */
 	public Map<String, String> rollOut(DeployRun run, DeployPlan plan, JournalWriter writer) {
 		Rollout rollout = begin(run, plan, writer);
 		rollout.run(plan.steps());
-		return rollout.readOldLogs();
+		return rollout.replaced();
 	}
 
 	/** Records the old containers, and leaves the phases of the rollout to the caller. */

@@ -79,7 +79,7 @@ public final class WholeStart {
 		EngineClient client = this.containers.client(this.run.context());
 		Concurrently.forEach(rows.stream().filter((row) -> isInTheWay(row, rows)).toList(), (row) -> {
 			client.stop(client.inspect(row.id()));
-			client.remove(row.id());
+			client.removeKeepingLog(row.id());
 			this.run.progress().print(row.name(), "Removed");
 		});
 		boolean recreates = this.run.current(existing)

@@ -289,7 +289,7 @@ final class DeployRollback {
 			.withoutReplicas(created.stream().filter(ContainerDetails::isWell).toList(),
 					() -> Concurrently.forEach(created, (one) -> attempt(one.name(), () -> {
 						this.retirement.retire(one.id());
-						this.client.removeWithVolumes(one.id());
+						this.client.removeWithVolumesKeepingLog(one.id());
 						this.removed.add(one.id());
 						this.progress.print(one.name(), "Removed the new one");
 					})));

@@ -77,7 +77,7 @@ class SpreadLabTests extends LabTests {
 			assertThat(Dockermod.run(node1, "doctor").out()).contains("node3 has a nearly full disk");
 
 			String output = deploy("2");
-			assertThat(output).contains("whose host has a full disk");
+			assertThat(output).contains("Removed the old one, because node3 has a full disk");
 			assertThat(output.contains("on node3 gets these files with the first deploy")).as(output).isEqualTo(isHome);
 
 			assertThat(DeployLab.names()).containsExactly("shop-web-1", "shop-web-2", "shop-web-3");

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.logs;
 
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +76,7 @@ class LogsCommandTests {
 		CommandResult result = CommandResult.at(this.node, "logs", "-f", "--tail", "5", "--since", "10m", "web");
 		assertThat(result.status()).isZero();
 		assertThat(this.node.requests).last()
-			.isEqualTo("GET /cluster/logs?follow=true&tail=5&since=1795834800.000000000&container=node1%2Fid-web");
+			.isEqualTo("GET /cluster/logs?follow=true&tail=5&since=1795834800.000000000&replaced=true&container=web");
 	}
 
 	@Test
@@ -99,7 +99,9 @@ class LogsCommandTests {
 		this.node.on("/cluster/logs", (exchange) -> {
 			exchange.sendResponseHeaders(200, 0);
 			OutputStream out = exchange.getResponseBody();
-			out.write((stopped("other") + "\n" + line(1, "web", "one") + "\n").getBytes(StandardCharsets.UTF_8));
+			out.write((added("web", "present") + "\n" + added("other", "present") + "\n{\"live\":true}\n"
+					+ stopped("other") + "\n" + line(1, "web", "one") + "\n")
+				.getBytes(StandardCharsets.UTF_8));
 			out.flush();
 			await(seen);
 			out.write((stopped("web") + "\n").getBytes(StandardCharsets.UTF_8));
@@ -157,6 +159,34 @@ class LogsCommandTests {
 		CommandResult result = CommandResult.at(this.node, "logs", "--since", "soon", "web");
 		assertThat(result.status()).isEqualTo(2);
 		assertThat(result.err()).contains("--since is 'soon'", "10m");
+	}
+
+	private static String added(String container, String kind) {
+		return """
+				{"added":"%s","dockerInstance":"%s","name":"%s","containerId":"id-%3$s"}""".formatted(kind,
+				nodeOf(container), container);
+	}
+
+	@Test
+	void logsWhenAKeptLogIsCutSaysSo() {
+		container("web", "node1");
+		logs("{\"notice\":\"it is cut\",\"incomplete\":true}", added("web", "present"), added("old", "replaced"),
+				line(1, "old", "one"), line(2, "web", "two"));
+		assertThat(CommandResult.at(this.node, "logs", "--since", "2d", "web"))
+			.isEqualTo(new CommandResult(4, "node2/old | one\nnode1/web | two\n", "it is cut\n"));
+	}
+
+	@Test
+	void logsWhenNodeIsOlderReadsThePresentContainers() {
+		container("web", "node1");
+		this.node.routes("").on("/cluster/logs", (exchange) -> {
+			boolean isKnown = exchange.getRequestURI().getQuery().equals("follow=true&container=node1/id-web");
+			FakeNode.answer(exchange, isKnown ? 200 : 400, isKnown ? line(1, "web", "one") : "{\"error\":\"unknown\"}");
+		});
+		CommandResult result = CommandResult.at(this.node, "logs", "-f", "web");
+		assertThat(result.status()).isZero();
+		assertThat(result.lines()).containsExactly("one");
+		assertThat(result.err()).contains("older version");
 	}
 
 }
