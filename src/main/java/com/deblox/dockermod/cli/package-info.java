@@ -2,9 +2,8 @@
  * The {@code dockermod} command. It sends HTTP requests to a node, prints the results,
  * signs users in, and makes this host a member of a cluster.
  * <p>
- * Its folders follow the groups of its help, and share a connection and an output. They
- * are one module, because the commands and the main command that creates them use each
- * other.
+ * Its folders follow the groups of its help, and share a connection and an output. A
+ * command gets both from an {@code Invocation}, and does not know the main command.
  * <p>
  * {@code cluster join} reads the invitation from standard input, so that the secret is in
  * no process list. With a join token as in swarm mode, a host would have to answer
@@ -22,4 +21,5 @@
 package com.deblox.dockermod.cli;
 
 import org.jspecify.annotations.NullMarked;
+
 import org.springframework.modulith.ApplicationModule;
