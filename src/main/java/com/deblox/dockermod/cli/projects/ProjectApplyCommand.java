@@ -20,7 +20,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -85,7 +84,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		CliJson.texts(opened, "warnings").forEach((warning) -> command.err().printNow("Warning: " + warning));
 		ObjectNode draft = draft(opened, given);
 		ProjectRun run = new ProjectRun(command, this.name);
-		JsonNode check = command.node().exchange("POST", run.path("check", home), draft, MoveCommand.PLANNING_TIME);
+		JsonNode check = command.node().exchange("POST", run.path("check", home), draft, DryRun.TIME);
 		printPlan(opened, draft, check, command.out());
 		checkObjections(opened, check);
 		if (this.dryRun) {

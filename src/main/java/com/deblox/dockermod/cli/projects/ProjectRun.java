@@ -16,8 +16,8 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -66,8 +66,7 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.command.node()
-			.exchangeIfKnown(method, path, body, MoveCommand.PLANNING_TIME, "lacks deploys: upgrade it first");
+		return this.command.node().exchangeIfKnown(method, path, body, DryRun.TIME, "lacks deploys: upgrade it first");
 	}
 
 	static void checkObjections(List<String> objections, boolean force) {
@@ -137,8 +136,7 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 
 	BufferedReader open(DockerPath path, JsonNode body) {
 		return new BufferedReader(new InputStreamReader(
-				this.command.node().download(path, body, Map.of(), MoveCommand.PLANNING_TIME, SILENCE),
-				StandardCharsets.UTF_8));
+				this.command.node().download(path, body, Map.of(), DryRun.TIME, SILENCE), StandardCharsets.UTF_8));
 	}
 
 	/** Prints the output until a line has a field, and returns its value. */

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.containers.IndexedContainers;
-import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -98,8 +97,10 @@ public final class ProjectsCommand implements Callable<Integer> {
 		String name = project.resolve(this.parent.environment(), argument);
 		JsonNode opened = open(name, node);
 		String home = text(opened, "dockerInstance");
-		if (opened.path("files").isEmpty()
-				&& new IndexedContainers(this.parent.node()).ofProject(name).containers().isEmpty()) {
+		if (opened.path("files").isEmpty() && this.parent.node()
+			.get(DockerPath.of("cluster", "containers").with("label", Labels.PROJECT + "=" + name))
+			.path("containers")
+			.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED,
 					"No such project: " + name + ". 'dockermod projects' lists the names");
 		}
@@ -123,7 +124,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 	/** Returns the home and the files of a project. A new one has no files. */
 	JsonNode open(String name, @Nullable String node) {
 		return this.parent.node()
-			.exchange("GET", new ProjectRun(this.parent, name).path("files", node), null, MoveCommand.PLANNING_TIME);
+			.exchange("GET", new ProjectRun(this.parent, name).path("files", node), null, DryRun.TIME);
 	}
 
 }

@@ -20,8 +20,8 @@ import com.deblox.dockermod.base.docker.TarStream;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.NodeClient;
-import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -199,7 +199,7 @@ final class SentSnapshots {
 		ids.forEach(body::add);
 		return this.client.exchangeIfKnown("POST",
 				DockerPath.of("cluster", "projects", this.project.name(), "blobs", "missing").with("node", this.node),
-				body, MoveCommand.PLANNING_TIME, "takes only a few small text files: upgrade it first");
+				body, DryRun.TIME, "takes only a few small text files: upgrade it first");
 	}
 
 }
