@@ -11,11 +11,16 @@ DEBIAN_BASES=/var/cache/dockermod-lab
 PACKAGE_CACHE=$STATE/package-cache
 
 debian_up() {
-  local count=$1 base host hosts
+  local count=$1 base hosts
   need_debootstrap
   base=$(debian_base) || exit 1
   mapfile -t hosts < <(seq -f 'debian%g' 1 "$count")
   at_once "debian_on $base" "Not every Debian host came up: see above." "${hosts[@]}"
+  list_debian_hosts
+}
+
+list_debian_hosts() {
+  local host
   for host in $(debian_names); do
     say "$host $(address_of "$host") $(debian_root "$host")"
   done
@@ -35,32 +40,46 @@ debian_init() {
   pid=$(pid_in "$(folder_of "$1")/init.pid") && pgrep -P "$pid"
 }
 
-# Makes the common files for this list of packages, unless they exist, and prints their directory.
 debian_base() {
+  bootstrap bookworm "$DEBIAN_PACKAGES" true
+}
+
+# bootstrap RELEASE PACKAGES FUNCTION makes the common files unless they exist, lets the function add to them, and prints their directory.
+bootstrap() {
   local base part
-  base=$DEBIAN_BASES/bookworm-$(cksum <<<"$DEBIAN_PACKAGES" | cut -d' ' -f1)
+  base=$DEBIAN_BASES/$1-$(cksum <<<"$2" | cut -d' ' -f1)
   mkdir -p "$DEBIAN_BASES"
   (
     flock 7
     [[ ! -e $base ]] || exit 0
-    progress "putting a Debian 12 together in $base" >&2
+    progress "putting Debian $1 together in $base" >&2
     part=$(mktemp -d "$DEBIAN_BASES/part.XXXXXX")
     trap 'rm -rf --one-file-system "$part"' EXIT
     chmod 755 "$part"
-    debootstrap --variant=minbase --include="$DEBIAN_PACKAGES" bookworm "$part" \
+    debootstrap --variant=minbase --include="$2" "$1" "$part" \
       "${DEBIAN_MIRROR-http://deb.debian.org/debian}" >"$base.log" 2>&1 </dev/null || exit 1
+    "$3" "$part" >>"$base.log" 2>&1 </dev/null || exit 1
     rm -f "$part"/var/cache/apt/archives/*.deb "$part/etc/resolv.conf"
     : >"$part/etc/machine-id"
     mv "$part" "$base"
     trap - EXIT
-  ) 7>"$DEBIAN_BASES/lock" || die_with_log "$base.log" "debootstrap could not make a Debian 12."
+  ) 7>"$DEBIAN_BASES/lock" || die_with_log "$base.log" "debootstrap could not make Debian $1."
   echo "$base"
 }
 
 debian_on() {
+  local host=$1
+  debian_init "$host" >/dev/null && return
+  mount_debian "$host" "$2"
+  [[ ! -e $PACKAGE_CACHE ]] || cp -a "$PACKAGE_CACHE" "$(debian_root "$host")/var/cache/dockermod"
+  boot_debian "$host" docker.service
+  on_debian "$host" docker load --quiet <"$IMAGES" >/dev/null || die "The engine of $host cannot load the images."
+  progress "$host: Debian and its engine are up" >&2
+}
+
+mount_debian() {
   local host=$1 base=$2 folder
   folder=$(folder_of "$host")
-  debian_init "$host" >/dev/null && return
   mkdir -p "$folder"/{root,upper,work,docker,containerd}
   plug_in "$host"
   nothing_mounted_below "$folder" || die "$host still has mounts: run script/cluster debian-off $host."
@@ -73,11 +92,14 @@ debian_on() {
   debian_hosts >"$folder/root/etc/hosts"
   # The disk disappears with the host, so dpkg need not wait until each file is on it.
   echo force-unsafe-io >"$folder/root/etc/dpkg/dpkg.cfg.d/lab"
-  [[ ! -e $PACKAGE_CACHE ]] || cp -a "$PACKAGE_CACHE" "$folder/root/var/cache/dockermod"
+}
+
+# boot_debian HOST UNIT waits until the unit is active.
+boot_debian() {
+  local host=$1 folder
+  folder=$(folder_of "$host")
   spawn "$host" "$folder" init "$CLONE/script/lab/debian-boot.sh" "$folder/root" "$LAB-$host"
-  await "$DEBIAN_BOOT_SECONDS" debian_is_up "$host" || die_with_log "$folder/init.log" "$host does not come up."
-  on_debian "$host" docker load --quiet <"$IMAGES" >/dev/null || die "The engine of $host cannot load the images."
-  progress "$host: Debian and its engine are up" >&2
+  await "$DEBIAN_BOOT_SECONDS" debian_is_up "$host" "$2" || die_with_log "$folder/init.log" "$host does not come up."
 }
 
 debian_hosts() {
@@ -89,7 +111,7 @@ debian_hosts() {
 }
 
 debian_is_up() {
-  debian_init "$1" && (on_debian "$1" systemctl is-active --quiet docker.service && on_debian "$1" docker info)
+  debian_init "$1" && (on_debian "$1" systemctl is-active --quiet "$2")
 }
 
 # Runs a command as root on the host, with the environment of a login there.
