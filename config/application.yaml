@@ -30,6 +30,7 @@
 #  tls:                            # TLS from the cluster's own certificate authority; see docs/security.md
 #    port: 2376                    # 0 switches it off
 #    names: [docker.example.com]   # further names of this node, for its certificate
+#    only: false                   # true: the plain port listens only on loopback
 #  webhook:                        # see docs/monitoring.md
 #    url-file: /etc/dockermod/webhook       # has the address that gets a POST when a problem begins or ends
 #    format: ntfy                  # json, slack, mattermost, discord, ntfy or alertmanager, if the address does not tell

@@ -105,8 +105,8 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		});
 		line.registerConverter(Path.class, environment()::path);
 		// @team is a group, and no file with arguments
-line.setExpandAtFiles(false);
-line.setCaseInsensitiveEnumValuesAllowed(true);
+		line.setExpandAtFiles(false);
+		line.setCaseInsensitiveEnumValuesAllowed(true);
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
 		return line;
@@ -116,7 +116,7 @@ line.setCaseInsensitiveEnumValuesAllowed(true);
 		CommandLine last = parsed.asCommandLineList().getLast();
 		return !last.isUsageHelpRequested() && last.getCommandSpec()
 			.qualifiedName()
-			.matches("dockermod (cluster .+|backups( setup| disable| secret)?)");
+			.matches("dockermod (cluster (?!install).+|backups( setup| disable| secret)?)");
 	}
 
 	/** Skips the options that every command has, with their values. */

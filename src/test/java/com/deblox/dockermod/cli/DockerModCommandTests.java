@@ -130,9 +130,9 @@ class DockerModCommandTests {
 			.isEqualTo(CommandResult.at(this.node, "cluster", "join", "--help"));
 		CommandResult unknown = CommandResult.at(this.node, "help", "cluster", "fly");
 		assertThat(unknown.status()).isEqualTo(2);
-		assertThat(unknown.err())
-			.isEqualTo("There is no command 'cluster fly'. The commands are: create, join, address, restore, invite, "
-					+ "leave\n");
+		assertThat(unknown.err()).isEqualTo(
+				"There is no command 'cluster fly'. The commands are: install, create, join, address, restore, invite, "
+						+ "leave\n");
 	}
 
 	@Test

@@ -14,7 +14,7 @@ import java.util.zip.GZIPInputStream;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.connection.Login;
 import com.deblox.dockermod.cli.connection.LoginFile;
-import com.deblox.dockermod.cli.nodes.ClusterSettings;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.nodes.Invitation;
 import com.deblox.dockermod.released.Inventory;
 import com.deblox.dockermod.released.Released;

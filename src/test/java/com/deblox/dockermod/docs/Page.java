@@ -89,7 +89,7 @@ public record Page(Path path, List<String> lines, List<Fence> fences, Map<String
 			.anyMatch((line) -> line.startsWith(words));
 	}
 
-	static Page read(Path path) {
+	public static Page read(Path path) {
 		try {
 			return parse(path, Files.readAllLines(path));
 		}

@@ -69,4 +69,9 @@ public final class FolderSettings {
 				&& TLS.stream().anyMatch(settings::containsProperty);
 	}
 
+	/** Whether the plain port for clients listens only on loopback. */
+	public static boolean isTlsOnly(PropertyResolver settings) {
+		return settings.getProperty("dockermod.tls.only", Boolean.class, false) && !isTls(settings);
+	}
+
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.cli.nodes.ClusterSettings;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -49,6 +49,9 @@ public record ClusterBackup(JsonNode json) {
 		if (Files.isReadable(folder.resolve("cluster.yaml"))) {
 			ClusterSettings settings = ClusterSettings.read(folder.resolve("cluster.yaml"));
 			json.put("name", settings.cluster()).put("port", settings.port()).put("memberPort", settings.memberPort());
+			if (settings.tlsOnly()) {
+				json.put("tlsOnly", true);
+			}
 		}
 		if (Files.isReadable(folder.resolve("application.yaml"))) {
 			json.put("settings",

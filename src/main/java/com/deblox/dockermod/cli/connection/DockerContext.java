@@ -43,7 +43,7 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 	}
 
 	/** Looks in docker's own folder, in {@code ~/.dockermod}, and among the sign-ins. */
-	static @Nullable DockerContext find(String name, CliEnvironment environment) {
+	public static @Nullable DockerContext find(String name, CliEnvironment environment) {
 		LoginContext folders = new LoginContext(environment);
 		DockerFolder docker = new DockerFolder(folders.dockerConfig());
 		if (name.equals(DEFAULT)) {
@@ -102,7 +102,7 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 		}
 	}
 
-	boolean isAt(NodeAddress other) {
+	public boolean isAt(NodeAddress other) {
 		return this.address.dockerHost().equals(other.dockerHost());
 	}
 

@@ -66,6 +66,16 @@ public record DockerFolder(Path path) {
 		}
 	}
 
+	/** Writes a context that needs no credentials, as one over ssh. */
+	public void writeContext(String context, NodeAddress address) {
+		try {
+			write(store("meta", context).resolve("meta.json"), description(context, address));
+		}
+		catch (IOException ex) {
+			throw failure("The context " + context + " could not be written to " + this.path, ex);
+		}
+	}
+
 	/**
 	 * Writes a context with a client certificate, in the files that docker keeps for it.
 	 * So this machine needs no docker command. The private key never leaves the folder.

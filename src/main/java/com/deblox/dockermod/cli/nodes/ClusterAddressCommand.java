@@ -6,6 +6,8 @@ import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +45,7 @@ final class ClusterAddressCommand implements Callable<Integer> {
 		HostAddress address = this.networkInterface.address();
 		ClusterSettings before = folder.settings();
 		ClusterSettings settings = before.at(address.address(), this.networkInterface.value(),
-				folder.port(before.port()));
+				folder.port(before.port()), before.tlsOnly() || this.networkInterface.isTlsOnly());
 		if (!settings.address().equals(before.address())) {
 			ClusterInterface.requireFreePort(address, settings.port());
 			ClusterInterface.requireFreePort(address, settings.memberPort());
@@ -54,8 +56,8 @@ final class ClusterAddressCommand implements Callable<Integer> {
 		}
 		folder.write(settings);
 		LinePrinter out = this.cluster.parent().out();
-		out.printNow("Wrote " + folder + "/cluster.yaml. Clients use " + settings.address() + ":" + settings.port()
-				+ ", and other nodes " + settings.member() + ".");
+		out.printNow("Wrote " + folder + "/cluster.yaml. Clients use " + settings.forClients() + ", and other nodes "
+				+ settings.member() + ".");
 		new NodeStartup(this.cluster.parent(), folder, settings).restart(false);
 		return ExitStatus.SUCCESS;
 	}

@@ -7,6 +7,10 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
+import com.deblox.dockermod.cli.host.NodeService;
+import com.deblox.dockermod.cli.install.InstallCommand;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,12 +21,12 @@ import picocli.CommandLine.ScopeType;
  * {@code dockermod cluster}, with the subcommands {@code invite} and {@code leave}.
  */
 @Command(name = "cluster", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { ClusterCreateCommand.class, ClusterJoinCommand.class, ClusterAddressCommand.class,
-				ClusterRestoreCommand.class },
-		description = "Makes this host's node a member of a cluster. All members share one secret and one token.",
+		subcommands = { InstallCommand.class, ClusterCreateCommand.class, ClusterJoinCommand.class,
+				ClusterAddressCommand.class, ClusterRestoreCommand.class },
+		description = "Installs or upgrades a cluster over ssh, or makes this host's node a member of one. All members share one secret and one token.",
 		exitCodeList = { "0:success", "1:the command failed, and the message says what it changed", "2:wrong usage" },
 		footer = { "",
-				"These commands need root, and only 'restore' changes other hosts. They never overwrite an existing "
+				"'install' runs on any machine. The other commands need root on a host. They never overwrite an existing "
 						+ "cluster. Without systemd, they tell you when to start the node." })
 public final class ClusterCommand implements Runnable {
 
@@ -97,8 +101,8 @@ public final class ClusterCommand implements Runnable {
 
 	/** Ends a dry run of a command that writes settings. */
 	int preview(String change, ClusterSettings settings) {
-		return preview(change + " Clients would use " + settings.address() + ":" + settings.port()
-				+ ", and other nodes " + settings.member() + ".");
+		return preview(change + " Clients would use " + settings.forClients() + ", and other nodes " + settings.member()
+				+ ".");
 	}
 
 	Invocation parent() {

@@ -7,6 +7,8 @@ import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,13 +75,14 @@ final class ClusterCreateCommand implements Callable<Integer> {
 		ClusterInterface.requireFreePort(address, port);
 		ClusterInterface.requireFreePort(address, this.nodePort);
 		ClusterSettings settings = new ClusterSettings(this.name, address.address(), this.networkInterface.value(),
-				port, this.nodePort, List.of(address.address() + ":" + this.nodePort));
-		if (address.isPublic() && !folder.isTls()) {
+				port, this.nodePort, List.of(address.address() + ":" + this.nodePort),
+				this.networkInterface.isTlsOnly());
+		if (address.isPublic() && !folder.isTls() && !settings.tlsOnly()) {
 			this.cluster.parent()
 				.err()
 				.printNow("Warning: " + address.address() + " is a public address, and port " + port
 						+ " is not encrypted. A token that is sent there can be read on its way, and the cluster's token gives root access to all hosts: "
-						+ "close that port in your firewall, and connect over ssh or with TLS at port 2376.");
+						+ "close that port in your firewall or with --tls-only, and connect over ssh or with TLS at port 2376.");
 		}
 		if (this.dryRun) {
 			return this.cluster.preview(
@@ -90,11 +93,11 @@ final class ClusterCreateCommand implements Callable<Integer> {
 		LinePrinter out = this.cluster.parent().out();
 		out.printNow("Created " + folder + "/secret, token and cluster.yaml.");
 		new NodeStartup(this.cluster.parent(), folder, settings).restart(false);
-		out.print("This host is the first of the cluster " + this.name + ". Clients use " + settings.address() + ":"
-				+ port + ", and other nodes " + settings.member() + ".");
+		out.print("This host is the first of the cluster " + this.name + ". Clients use " + settings.forClients()
+				+ ", and other nodes " + settings.member() + ".");
 		out.print("To add a host, install DockerMod there, and run here:");
 		out.printNow("  dockermod cluster invite | ssh root@HOST dockermod cluster join --interface "
-				+ this.networkInterface.valueForNextHost());
+				+ this.networkInterface.valueForNextHost() + (settings.tlsOnly() ? " --tls-only" : ""));
 		return ExitStatus.SUCCESS;
 	}
 

@@ -21,6 +21,10 @@ final class ClusterInterface {
 					+ "(192.168.1.0/24) of this host. With a name or a network, the node follows a change of the address")
 	private String value = "";
 
+	@Option(names = "--tls-only",
+			description = "Serve clients at this address only with TLS, at port 2376. The plain port then listens only on loopback")
+	private boolean tlsOnly;
+
 	static ClusterInterface of(String value) {
 		ClusterInterface chosen = new ClusterInterface();
 		chosen.value = value;
@@ -40,6 +44,10 @@ final class ClusterInterface {
 		catch (IllegalArgumentException ex) {
 			throw new CommandException(ExitStatus.USAGE, "--interface " + ex.getMessage(), ex);
 		}
+	}
+
+	boolean isTlsOnly() {
+		return this.tlsOnly;
 	}
 
 	String value() {

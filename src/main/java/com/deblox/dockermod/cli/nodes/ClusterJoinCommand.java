@@ -13,6 +13,8 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,7 +57,7 @@ final class ClusterJoinCommand implements Callable<Integer> {
 		LinePrinter out = this.cluster.parent().out();
 		ClusterSettings settings = new ClusterSettings(invitation.cluster(), address.address(),
 				this.networkInterface.value(), folder.port(invitation.port()), invitation.memberPort(),
-				invitation.members());
+				invitation.members(), this.networkInterface.isTlsOnly());
 		folder.requireNoConflicts();
 		if (folder.isMember()) {
 			ClusterSettings current = folder.settings();
@@ -63,7 +65,8 @@ final class ClusterJoinCommand implements Callable<Integer> {
 				throw new CommandException(ExitStatus.FAILED, "This host is in another cluster, " + current.cluster()
 						+ ": remove it there with 'dockermod cluster leave' first; nothing was changed");
 			}
-			if (current.member().equals(settings.member()) && current.port() == settings.port()) {
+			if (current.member().equals(settings.member()) && current.port() == settings.port()
+					&& (current.tlsOnly() || !settings.tlsOnly())) {
 				out.printNow("This host is already in the cluster " + invitation.cluster() + ": nothing was changed.");
 				return ExitStatus.SUCCESS;
 			}

@@ -22,6 +22,11 @@ import com.deblox.dockermod.cli.backups.NightlyClient;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.domains.IngressCommand;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
+import com.deblox.dockermod.cli.host.NodeService;
+import com.deblox.dockermod.cli.install.Destination;
+import com.deblox.dockermod.cli.install.Server;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +84,10 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Invocation command = this.cluster.parent();
-		List<JoiningHost> others = otherHosts();
+		List<Server> others = this.joining.stream()
+			.map(this::destination)
+			.map((host) -> Server.logIn(host, command.environment()))
+			.toList();
 		JobSettings settings = JobSettings
 			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())
 			.withPassword(command.environment());
@@ -88,7 +96,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 				new BackupOutput(command.out(), command.err()), time(client), this.skipped, this.hosts);
 		ClusterSettings first = (this.networkInterface != null)
 				? planFirstHost(ClusterInterface.of(this.networkInterface), restore.cluster()) : null;
-		List<String> names = others.stream().flatMap((host) -> host.nodes().stream()).toList();
+		List<String> names = others.stream().flatMap((host) -> host.nodeNames().stream()).toList();
 		if (this.dryRun) {
 			if (first != null) {
 				this.cluster.preview("This host would be the first of the cluster " + first.cluster() + ".", first);
@@ -101,10 +109,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		}
 		// until this, the revoked tokens are valid
 		restore.restoreState();
-		for (JoiningHost host : others) {
-			say("Adding " + host.destination() + " …");
-			host.join(this.cluster.invitation(), restore.cluster());
-		}
+		others.forEach((host) -> join(host, restore.cluster()));
 		int status = this.withoutProjects ? restore.finish() : restore.restoreProjects(names, this::startProxies);
 		say((status != ExitStatus.SUCCESS) ? "Not everything is back: fix the errors, and repeat the command."
 				: this.withoutProjects ? "To restore the projects, repeat the command without --no-projects."
@@ -134,16 +139,27 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		return isNew ? "latest" : client.findUnfinishedRestore().orElse("latest");
 	}
 
-	private List<JoiningHost> otherHosts() {
-		String own = this.networkInterface;
-		if (own == null && !this.joining.isEmpty()) {
+	private Destination destination(String text) {
+		if (this.networkInterface == null) {
 			throw new CommandException(ExitStatus.USAGE, "--join needs the interface of this host: add --interface");
 		}
-		return (own == null) ? List.of()
-				: this.joining.stream()
-					.map((host) -> JoiningHost.parse(host, ClusterInterface.of(own).valueForNextHost(),
-							this.cluster.parent().environment()))
-					.toList();
+		Destination host = Destination.parse(
+				text.contains("=") ? text : text + "=" + ClusterInterface.of(this.networkInterface).valueForNextHost());
+		if (host.networkInterface().equals("INTERFACE")) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--join is '" + text + "': name the host and its interface, as in root@host-b=eth0");
+		}
+		return host;
+	}
+
+	/** Can be repeated. */
+	private void join(Server host, ClusterBackup backup) {
+		say("Adding " + host + " …");
+		host.writeLimits(backup.limitsYaml());
+		host.join(this.cluster.invitation().text(), host.destination().networkInterface(),
+				this.cluster.folder().settings().tlsOnly());
+		host.completeSecret("secret", backup.secrets());
+		host.completeSecret("token", backup.tokens());
 	}
 
 	/** Returns {@code null} if an earlier run has made this host a member. */
@@ -164,7 +180,8 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		ClusterInterface.requireFreePort(address, port);
 		ClusterInterface.requireFreePort(address, memberPort);
 		return new ClusterSettings(backup.json().path("name").asString("deblox"), address.address(), chosen.value(),
-				port, memberPort, List.of(address.address() + ":" + memberPort));
+				port, memberPort, List.of(address.address() + ":" + memberPort),
+				backup.json().path("tlsOnly").asBoolean(false));
 	}
 
 	/** Returns whether the node runs with the new files. */

@@ -16,7 +16,7 @@ import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeOptions;
 import com.deblox.dockermod.cli.output.CliJson;
-import com.deblox.dockermod.cli.output.LinePrinter;
+import com.deblox.dockermod.cli.output.DoctorReport;
 import com.deblox.dockermod.frontends.doctor.HostCheck;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -119,9 +119,9 @@ public final class DoctorCommand implements Callable<Integer> {
 			if (sender != null) {
 				this.parent.out().print("The webhook took a test message from " + sender + ".");
 			}
-			print(findings, cluster.path("nodes").size());
+			new DoctorReport(findings).print(cluster.path("nodes").size(), this.parent.out());
 		}
-		return status(findings);
+		return new DoctorReport(findings).status();
 	}
 
 	private static Path defaultFolder() {
@@ -171,31 +171,6 @@ public final class DoctorCommand implements Callable<Integer> {
 							: "follow this message, and run the command again"));
 			return JsonNodeFactory.instance.objectNode();
 		}
-	}
-
-	private void print(List<Finding> findings, int nodes) {
-		LinePrinter out = this.parent.out();
-		for (Finding finding : findings) {
-			out.print((isError(finding) ? "ERROR    " : "WARNING  ") + finding.what());
-			out.print("         " + finding.why());
-			out.print("         Fix: " + finding.fix());
-			out.print("");
-		}
-		long errors = findings.stream().filter(DoctorCommand::isError).count();
-		out.printNow((findings.isEmpty() ? "No problems found"
-				: "Errors: " + errors + ", warnings: " + (findings.size() - errors)) + "; nodes checked: " + nodes
-				+ ".");
-	}
-
-	private static boolean isError(Finding finding) {
-		return finding.severity() == Severity.ERROR;
-	}
-
-	private static int status(List<Finding> findings) {
-		if (findings.isEmpty()) {
-			return ExitStatus.SUCCESS;
-		}
-		return findings.stream().anyMatch(DoctorCommand::isError) ? ExitStatus.FAILED : ExitStatus.PARTIAL;
 	}
 
 }

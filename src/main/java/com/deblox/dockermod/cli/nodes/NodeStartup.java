@@ -10,6 +10,9 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
+import com.deblox.dockermod.cli.host.NodeService;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -119,7 +122,8 @@ final class NodeStartup {
 			boolean serves = false;
 			boolean joined = false;
 			for (JsonNode node : nodes.path("nodes")) {
-				boolean own = node.path("address").asString("").equals(self);
+				String served = node.path("address").asString("");
+				boolean own = isTls() ? served.startsWith(this.settings.address() + ":") : served.equals(self);
 				serves |= own;
 				joined |= !own && !node.path("state").asString("").equals("lost");
 			}
@@ -150,8 +154,12 @@ final class NodeStartup {
 	 * This command does not know the certificates of the node, so TLS needs the socket.
 	 */
 	private NodeAddress address() {
-		return this.folder.isTls() ? NodeAddress.unix(this.command.environment().socket())
+		return isTls() ? NodeAddress.unix(this.command.environment().socket())
 				: NodeAddress.parse("http://" + this.settings.address() + ":" + this.settings.port(), "--port");
+	}
+
+	private boolean isTls() {
+		return this.settings.tlsOnly() || this.folder.isTls();
 	}
 
 	private static void pause() {

@@ -1,6 +1,5 @@
 /**
- * The commands of the help's group "Nodes", and the files that make this host a member of
- * a cluster.
+ * The commands of the help's group "Nodes".
  */
 @NullMarked
 package com.deblox.dockermod.cli.nodes;

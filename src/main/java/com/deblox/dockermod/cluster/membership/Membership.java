@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.docker.DaemonListener;
+import com.deblox.dockermod.base.settings.FolderSettings;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.env.Environment;
 
 /**
  * Tracks the members of the cluster, and keeps the mirrored maps correct. All work runs
@@ -186,7 +188,9 @@ public final class Membership
 	public void onApplicationEvent(WebServerInitializedEvent event) {
 		// only the management port's server has a namespace
 		if (event.getApplicationContext().getServerNamespace() == null) {
-			publishPort(event.getWebServer().getPort());
+			Environment settings = event.getApplicationContext().getEnvironment();
+			publishPort(FolderSettings.isTlsOnly(settings)
+					? settings.getProperty("dockermod.tls.port", Integer.class, 2376) : event.getWebServer().getPort());
 		}
 	}
 

@@ -59,7 +59,7 @@ final class ForwardPolicy {
 		}
 		return List.of("the forward policy of iptables drops the packets of containers, because Docker uses nftables: "
 				+ ((firewall == FirewallKind.UFW)
-						? "run 'ufw route allow in on br-+', and add the other route rules of docs/install.md"
+						? "run 'ufw route allow in on br-+', and add the other route rules of docs/by-hand.md"
 						: "accept the packets from and to br-+ and docker0 in the chain FORWARD"));
 	}
 

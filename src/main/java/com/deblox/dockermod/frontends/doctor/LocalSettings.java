@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.settings.FolderSettings;
 import com.deblox.dockermod.cluster.discovery.FollowedInterface;
 import com.hazelcast.config.Config;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.env.StandardEnvironment;
 
 /**
@@ -70,6 +71,10 @@ final class LocalSettings {
 
 	boolean isTls() {
 		return FolderSettings.isTls(this.environment);
+	}
+
+	boolean isTlsOnly() {
+		return FolderSettings.isTlsOnly(this.environment);
 	}
 
 	String memberPort() {

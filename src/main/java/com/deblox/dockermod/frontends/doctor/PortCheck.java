@@ -45,10 +45,11 @@ final class PortCheck {
 		if (isMissing(address)) {
 			return List.of(missing(address));
 		}
-		boolean taken = PortProbe.failure(address + ":" + port).isEmpty();
-		boolean ours = taken && (settings.isTls() || isNode(address, port));
+		String listening = settings.isTlsOnly() ? LOOPBACK : address;
+		boolean taken = PortProbe.failure(listening + ":" + port).isEmpty();
+		boolean ours = taken && (settings.isTls() || isNode(listening, port));
 		if (taken && !ours) {
-			findings.add(taken("server.port", address, port));
+			findings.add(taken("server.port", listening, port));
 		}
 		if (!settings.isLoopback() && PortProbe.failure(LOOPBACK + ":" + port).isEmpty() && !isNode(LOOPBACK, port)) {
 			findings

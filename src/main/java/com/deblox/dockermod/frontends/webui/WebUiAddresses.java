@@ -8,6 +8,7 @@ import java.util.List;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 
@@ -26,11 +27,14 @@ final class WebUiAddresses {
 
 	private final ServerProperties server;
 
+	private final boolean tlsOnly;
+
 	private final Nodes nodes;
 
-	WebUiAddresses(@Nullable URI configured, ServerProperties server, Nodes nodes) {
+	WebUiAddresses(@Nullable URI configured, ServerProperties server, boolean tlsOnly, Nodes nodes) {
 		this.configured = configured;
 		this.server = server;
+		this.tlsOnly = tlsOnly;
 		this.nodes = nodes;
 	}
 
@@ -52,7 +56,7 @@ final class WebUiAddresses {
 			// a browser on another host would find something else there
 			return "";
 		}
-		return (Ssl.isEnabled(this.server.getSsl()) ? "https://" : "http://")
+		return ((this.tlsOnly || Ssl.isEnabled(this.server.getSsl())) ? "https://" : "http://")
 				+ ((host.indexOf(':') < 0) ? host : "[" + host + "]") + address.substring(colon);
 	}
 

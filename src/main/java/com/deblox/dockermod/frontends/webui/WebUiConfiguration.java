@@ -1,18 +1,21 @@
 package com.deblox.dockermod.frontends.webui;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.settings.FolderSettings;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.features.oidc.SignIns;
 import com.deblox.dockermod.server.security.SessionTickets;
 import com.deblox.dockermod.server.security.WebUiProperties;
 import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.ClassPathResource;
 
 @Configuration(proxyBeanMethods = false)
@@ -20,8 +23,9 @@ import org.springframework.core.io.ClassPathResource;
 class WebUiConfiguration {
 
 	@Bean
-	WebUiAddresses webUiAddresses(WebUiProperties properties, ServerProperties server, Nodes nodes) {
-		return new WebUiAddresses(properties.address(), server, nodes);
+	WebUiAddresses webUiAddresses(WebUiProperties properties, ServerProperties server, Environment environment,
+			Nodes nodes) {
+		return new WebUiAddresses(properties.address(), server, FolderSettings.isTlsOnly(environment), nodes);
 	}
 
 	@Bean

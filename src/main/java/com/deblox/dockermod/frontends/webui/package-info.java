@@ -13,7 +13,8 @@
  * htmx, the list, logs and terminals would still be scripts, and each event would cost
  * the node a rendering. Component libraries are weak at dense tables.
  */
-@ApplicationModule(id = "webui", allowedDependencies = { "oidc", "membership", "security", "web", "engine" })
+@ApplicationModule(id = "webui",
+		allowedDependencies = { "oidc", "membership", "security", "web", "engine", "settings" })
 @NullMarked
 package com.deblox.dockermod.frontends.webui;
 

@@ -12,6 +12,7 @@ import com.deblox.dockermod.server.web.UnixSocket;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -88,9 +89,9 @@ class CallerConfiguration {
 	}
 
 	@Bean
-	LoopbackPort loopbackPort(SecurityProperties properties, UnixSocket socket,
+	LoopbackPort loopbackPort(SecurityProperties properties, TlsProperties tls, UnixSocket socket,
 			UnauthenticatedConnections connections) {
-		return new LoopbackPort(properties.asksForCredentials() && !socket.isSwitchedOff(), connections);
+		return new LoopbackPort(properties.asksForCredentials() && !socket.isSwitchedOff(), tls.only(), connections);
 	}
 
 	@Bean

@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.apache.catalina.connector.Connector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -34,6 +35,8 @@ final class LoopbackPort implements WebServerFactoryCustomizer<TomcatServletWebS
 
 	private final boolean wanted;
 
+	private final boolean tlsOnly;
+
 	private final UnauthenticatedConnections connections;
 
 	private volatile boolean open;
@@ -41,9 +44,11 @@ final class LoopbackPort implements WebServerFactoryCustomizer<TomcatServletWebS
 	/**
 	 * Creates the port.
 	 * @param wanted whether programs of this host may do without a token
+	 * @param tlsOnly whether a plain port must listen nowhere else
 	 */
-	LoopbackPort(boolean wanted, UnauthenticatedConnections connections) {
+	LoopbackPort(boolean wanted, boolean tlsOnly, UnauthenticatedConnections connections) {
 		this.wanted = wanted;
+		this.tlsOnly = tlsOnly;
 		this.connections = connections;
 	}
 
@@ -51,6 +56,10 @@ final class LoopbackPort implements WebServerFactoryCustomizer<TomcatServletWebS
 	public void customize(TomcatServletWebServerFactory factory) {
 		InetAddress address = factory.getAddress();
 		int port = factory.getPort();
+		boolean isOnlyPort = this.tlsOnly && !Ssl.isEnabled(factory.getSsl());
+		if (isOnlyPort) {
+			factory.setAddress(LOOPBACK);
+		}
 		if (address == null || port <= 0) {
 			return;
 		}
@@ -59,6 +68,10 @@ final class LoopbackPort implements WebServerFactoryCustomizer<TomcatServletWebS
 			add(factory, OWN_NAME);
 		}
 		if (!this.wanted || address.isAnyLocalAddress() || address.isLoopbackAddress()) {
+			return;
+		}
+		if (isOnlyPort) {
+			this.open = true;
 			return;
 		}
 		if (!isFree(LOOPBACK, port)) {

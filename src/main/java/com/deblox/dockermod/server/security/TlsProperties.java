@@ -5,6 +5,7 @@ import java.util.List;
 import com.deblox.dockermod.base.settings.Ranges;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -17,9 +18,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param names further host names and addresses by which clients reach this node, for its
  * certificate. The certificate always has the node's addresses, its name, the names of
  * its host, and localhost
+ * @param only whether other machines reach this node only with TLS. The plain port then
+ * listens only on loopback
  */
 @ConfigurationProperties("dockermod.tls")
-record TlsProperties(@Nullable Integer port, @DefaultValue List<String> names) {
+record TlsProperties(@Nullable Integer port, @DefaultValue List<String> names, @DefaultValue("false") boolean only) {
 
 	static final String PORT = "dockermod.tls.port";
 

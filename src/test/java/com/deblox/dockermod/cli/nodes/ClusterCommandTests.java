@@ -11,6 +11,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +75,7 @@ class ClusterCommandTests {
 				"  dockermod cluster invite | ssh root@HOST dockermod cluster join --interface INTERFACE\n");
 		ClusterFolder made = new ClusterFolder(this.folder);
 		assertThat(made.settings()).isEqualTo(new ClusterSettings("deblox", this.address, this.address, this.port,
-				this.memberPort, List.of(this.address + ":" + this.memberPort)));
+				this.memberPort, List.of(this.address + ":" + this.memberPort), false));
 		assertThat(result.out()).doesNotContain(made.secret(), made.token());
 	}
 
@@ -212,7 +214,7 @@ class ClusterCommandTests {
 		Files.writeString(file, Files.readString(file).replace(this.address, "198.51.100.7"));
 		assertThat(cluster("address", "--interface", this.address + "/32").status()).isZero();
 		assertThat(made.settings()).isEqualTo(new ClusterSettings("deblox", this.address, this.address + "/32",
-				this.port, this.memberPort, List.of()));
+				this.port, this.memberPort, List.of(), false));
 		assertThat(made.secret()).isEqualTo(secret);
 	}
 

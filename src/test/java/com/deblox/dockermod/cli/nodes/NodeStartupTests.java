@@ -13,6 +13,8 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.FakeNode;
+import com.deblox.dockermod.cli.host.ClusterFolder;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +74,7 @@ class NodeStartupTests {
 		ClusterFolder folder = new ClusterFolder(this.folder);
 		URI uri = URI.create(this.node.url());
 		ClusterSettings settings = new ClusterSettings("deblox", "127.0.0.1", "127.0.0.1", uri.getPort(), 5701,
-				List.of("192.168.1.10:5701"));
+				List.of("192.168.1.10:5701"), false);
 		folder.write(settings, "the secret", "the token");
 		DockerModCommand top = new DockerModCommand(
 				new CliEnvironment(Map.of(), InputStream.nullInputStream(), new ByteArrayOutputStream(),

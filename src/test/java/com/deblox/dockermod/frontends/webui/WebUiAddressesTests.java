@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 
@@ -43,7 +44,7 @@ class WebUiAddressesTests {
 			ssl.setBundle("any");
 			server.setSsl(ssl);
 		}
-		assertThat(new WebUiAddresses(configured, server, node1.nodes).own("10.0.0.1:8080")).isEqualTo(expected);
+		assertThat(new WebUiAddresses(configured, server, false, node1.nodes).own("10.0.0.1:8080")).isEqualTo(expected);
 	}
 
 	@Test
@@ -51,7 +52,7 @@ class WebUiAddressesTests {
 		try (TestNode node2 = TestNode.start("node2", node1); TestNode node3 = TestNode.start("node3", node1)) {
 			node1.membership.publishPage((address) -> "http://node1");
 			node3.membership.publishPage((address) -> "http://node3");
-			WebUiAddresses addresses = new WebUiAddresses(null, new ServerProperties(), node2.nodes);
+			WebUiAddresses addresses = new WebUiAddresses(null, new ServerProperties(), false, node2.nodes);
 			await().untilAsserted(() -> assertThat(addresses.others()).containsExactly("http://node3", "http://node1"));
 		}
 	}

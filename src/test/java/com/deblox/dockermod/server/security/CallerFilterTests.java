@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -52,7 +53,7 @@ class CallerFilterTests {
 	/** The requests have no connection, so the kernel cannot name a user. */
 	private static CallerFilter filter() {
 		UnauthenticatedConnections connections = new UnauthenticatedConnections();
-		LocalCallers localCallers = new LocalCallers(false, new LoopbackPort(false, connections),
+		LocalCallers localCallers = new LocalCallers(false, new LoopbackPort(false, false, connections),
 				DockerUsers.of(new MockEnvironment(), Clock.systemUTC()), new ControlGroups());
 		return new CallerFilter(false, localCallers, (presented) -> presented,
 				new CallerCertificates(null, new ClusterSecret(null), Clock.systemUTC()), new RefusedCallers(),

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.security.authentication.BadCredentialsException;
@@ -116,13 +117,13 @@ class CertificateAuthorityTests {
 		Ssl own = new Ssl();
 		own.setClientAuth(clientAuth);
 		server.setSsl(own);
-		assertThat(TlsPort.wanted(new TlsProperties(port, List.of()), server, hasSecret)).isEqualTo(expected);
+		assertThat(TlsPort.wanted(new TlsProperties(port, List.of(), false), server, hasSecret)).isEqualTo(expected);
 	}
 
 	@Test
 	void portWithoutSecretIsRefused() {
 		assertThatExceptionOfType(WrongSettingException.class)
-			.isThrownBy(() -> TlsPort.wanted(new TlsProperties(2376, List.of()), new ServerProperties(), false))
+			.isThrownBy(() -> TlsPort.wanted(new TlsProperties(2376, List.of(), false), new ServerProperties(), false))
 			.withMessageContaining("set dockermod.security.secret-file, too");
 	}
 

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.host;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class ClusterFolderTests {
 
 	private static final ClusterSettings SETTINGS = new ClusterSettings("deblox", "192.168.1.11", "192.168.1.11", 8081,
-			5702, List.of("192.168.1.10:5702", "host-c:5702"));
+			5702, List.of("192.168.1.10:5702", "host-c:5702"), false);
 
 	private static final String SECRET = ClusterFolder.randomSecret();
 

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.host;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

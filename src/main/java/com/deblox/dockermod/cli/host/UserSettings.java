@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.host;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.settings.FolderSettings;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -71,7 +72,7 @@ final class UserSettings {
 
 	/** Whether the node uses TLS for clients. */
 	boolean isTls() {
-		return FolderSettings.isTls(this.environment);
+		return FolderSettings.isTls(this.environment) || FolderSettings.isTlsOnly(this.environment);
 	}
 
 }

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.host;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeService {
 
-	static final String UNIT = "dockermod.service";
+	public static final String UNIT = "dockermod.service";
 
 	/** Slightly longer than systemd's own limits for a stop and a start. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(430);
@@ -29,18 +29,18 @@ public final class NodeService {
 	}
 
 	/** Whether the service starts in this folder. A host can have other nodes. */
-	boolean isStartedIn(ClusterFolder folder) {
+	public boolean isStartedIn(ClusterFolder folder) {
 		return run("show", "--property=WorkingDirectory", "--value", UNIT).output().strip().equals(folder.toString());
 	}
 
 	/** Tells in a dry run what would follow a change of the files. */
-	String previewRestart(ClusterFolder folder) {
+	public String previewRestart(ClusterFolder folder) {
 		return isStartedIn(folder) ? UNIT + " would restart."
 				: "No " + UNIT + " of this host starts in " + folder + ", so you would restart the node there.";
 	}
 
 	/** Returns when systemd reports that the node runs. */
-	void restart() {
+	public void restart() {
 		Result result = run("restart", UNIT);
 		if (!result.success()) {
 			throw new CommandException(ExitStatus.FAILED, UNIT + " did not restart ("

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.host;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@code /etc/dockermod}. The node is a member if {@code cluster.yaml} exists, so this
  * class writes that file last.
  */
-final class ClusterFolder {
+public final class ClusterFolder {
 
 	private static final int SECRET_BYTES = 32;
 
@@ -49,7 +49,7 @@ final class ClusterFolder {
 
 	private final @Nullable Path variables;
 
-	ClusterFolder(Path folder) {
+	public ClusterFolder(Path folder) {
 		this(folder.toAbsolutePath().normalize(), isService(folder) ? SERVICE_VARIABLES : null);
 	}
 
@@ -70,13 +70,13 @@ final class ClusterFolder {
 		return folder.toAbsolutePath().normalize().equals(SERVICE);
 	}
 
-	void requireReadable() {
+	public void requireReadable() {
 		if (Files.isDirectory(this.folder) && !Files.isReadable(this.folder)) {
 			throw failure("This user cannot read " + this.folder + ": run the command as root, as with sudo", null);
 		}
 	}
 
-	void requireWritable() {
+	public void requireWritable() {
 		if (!Files.isDirectory(this.folder)) {
 			throw failure(
 					"There is no folder " + this.folder
@@ -89,7 +89,7 @@ final class ClusterFolder {
 	}
 
 	/** Fails if settings or secrets of the user conflict with those of the cluster. */
-	void requireNoConflicts() {
+	public void requireNoConflicts() {
 		List<String> conflicts = new UserSettings(this.folder, this.variables).conflicts();
 		if (!conflicts.isEmpty()) {
 			throw failure(
@@ -109,11 +109,11 @@ final class ClusterFolder {
 		return new CommandException(ExitStatus.FAILED, message, cause);
 	}
 
-	Path path() {
+	public Path path() {
 		return this.folder;
 	}
 
-	boolean isMember() {
+	public boolean isMember() {
 		return Files.exists(this.settings);
 	}
 
@@ -121,25 +121,25 @@ final class ClusterFolder {
 	 * The port for clients. One in the user's settings takes priority, as it does for the
 	 * node.
 	 */
-	int port(int ofCluster) {
+	public int port(int ofCluster) {
 		Integer own = new UserSettings(this.folder, this.variables).port();
 		return (own != null) ? own : ofCluster;
 	}
 
 	/** Whether the node uses TLS for clients. */
-	boolean isTls() {
+	public boolean isTls() {
 		return new UserSettings(this.folder, this.variables).isTls();
 	}
 
-	ClusterSettings settings() {
+	public ClusterSettings settings() {
 		return ClusterSettings.read(this.settings);
 	}
 
-	String secret() {
+	public String secret() {
 		return read(this.secret, false);
 	}
 
-	String token() {
+	public String token() {
 		return read(this.token, true);
 	}
 
@@ -158,7 +158,7 @@ final class ClusterFolder {
 	/**
 	 * The known addresses of members, with their ports: that of this host comes first.
 	 */
-	List<String> members() {
+	public List<String> members() {
 		ClusterSettings settings = settings();
 		Set<String> members = new LinkedHashSet<>(List.of(settings.member()));
 		try {
@@ -173,14 +173,14 @@ final class ClusterFolder {
 		return List.copyOf(members);
 	}
 
-	static String randomSecret() {
+	public static String randomSecret() {
 		byte[] bytes = new byte[SECRET_BYTES];
 		new SecureRandom().nextBytes(bytes);
 		return HexFormat.of().formatHex(bytes);
 	}
 
 	/** Makes the node a member, from its next start. */
-	void write(ClusterSettings settings, String secret, String token) {
+	public void write(ClusterSettings settings, String secret, String token) {
 		PrivateFiles files = new PrivateFiles(SecretFile.SERVICE_GROUP);
 		try {
 			if (!isMember()) {
@@ -198,7 +198,7 @@ final class ClusterFolder {
 	}
 
 	/** Changes the settings of a member, from its next start. */
-	void write(ClusterSettings settings) {
+	public void write(ClusterSettings settings) {
 		try {
 			new PrivateFiles(SecretFile.SERVICE_GROUP).writePublic(this.settings,
 					settings.yaml(this.secret, this.token, this.remembered));
@@ -209,7 +209,7 @@ final class ClusterFolder {
 	}
 
 	/** Returns the files of the cluster that exist. */
-	List<Path> files() {
+	public List<Path> files() {
 		return allFiles().stream().filter((file) -> Files.exists(file, LinkOption.NOFOLLOW_LINKS)).toList();
 	}
 
@@ -218,7 +218,7 @@ final class ClusterFolder {
 	}
 
 	/** Deletes the files of the cluster, and returns those that existed. */
-	List<Path> remove() {
+	public List<Path> remove() {
 		List<Path> removed = new ArrayList<>();
 		try {
 			for (Path file : allFiles()) {

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.nodes;
+package com.deblox.dockermod.cli.host;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +8,7 @@ import java.util.List;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.FileSystemResource;
@@ -21,18 +22,19 @@ import org.springframework.core.io.FileSystemResource;
  * address itself
  * @param port the port for clients
  * @param members addresses of other members, as {@code host:port}
+ * @param tlsOnly whether the plain port for clients listens only on loopback
  */
 public record ClusterSettings(String cluster, String address, String selector, int port, int memberPort,
-		List<String> members) {
+		List<String> members, boolean tlsOnly) {
 
 	/**
 	 * Returns the settings for a new address. The former address is left out of the
 	 * members, since another host can get it.
 	 */
-	ClusterSettings at(String address, String selector, int port) {
+	public ClusterSettings at(String address, String selector, int port, boolean tlsOnly) {
 		List<String> members = new ArrayList<>(this.members);
 		members.removeIf((member) -> !address.equals(this.address) && member.equals(member()));
-		return new ClusterSettings(this.cluster, address, selector, port, this.memberPort, members);
+		return new ClusterSettings(this.cluster, address, selector, port, this.memberPort, members, tlsOnly);
 	}
 
 	public String yaml(Path secret, Path token, Path remembered) {
@@ -56,7 +58,8 @@ public record ClusterSettings(String cluster, String address, String selector, i
 				    token-file: %s
 				"""
 			.formatted(this.address, this.port, this.cluster, this.selector, this.memberPort,
-					members.isEmpty() ? " []" : members, remembered, secret, token);
+					members.isEmpty() ? " []" : members, remembered, secret, token)
+				+ (this.tlsOnly ? "  tls:\n    only: true\n" : "");
 	}
 
 	public static ClusterSettings read(Path file) {
@@ -73,7 +76,8 @@ public record ClusterSettings(String cluster, String address, String selector, i
 			return new ClusterSettings(cluster,
 					HostAddress.following(value(yaml, "server.address"), selector, HostAddress.ofThisHost()), selector,
 					Integer.parseInt(value(yaml, "server.port")),
-					Integer.parseInt(value(yaml, "dockermod.members.port")), members);
+					Integer.parseInt(value(yaml, "dockermod.members.port")), members,
+					Boolean.TRUE.equals(yaml.getProperty("dockermod.tls.only")));
 		}
 		catch (IOException | RuntimeException ex) {
 			throw new CommandException(ExitStatus.FAILED, file + " is not as 'dockermod cluster' wrote it ("
@@ -90,8 +94,13 @@ public record ClusterSettings(String cluster, String address, String selector, i
 	}
 
 	/** The address of this host's member, with its port. */
-	String member() {
+	public String member() {
 		return this.address + ":" + this.memberPort;
+	}
+
+	/** The address for clients on other machines, for a message. */
+	public String forClients() {
+		return this.tlsOnly ? "TLS at " + this.address : this.address + ":" + this.port;
 	}
 
 }

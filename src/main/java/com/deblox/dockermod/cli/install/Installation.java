@@ -1,0 +1,211 @@
+package com.deblox.dockermod.cli.install;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.findings.Finding.Severity;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.install.Plan.Step;
+import com.deblox.dockermod.cli.output.LinePrinter;
+
+/**
+ * Carries out a plan, and stops at the first failure.
+ */
+final class Installation {
+
+	private static final Duration POLL = Duration.ofSeconds(2);
+
+	private final Plan plan;
+
+	private final Servers servers;
+
+	private final LinePrinter out;
+
+	private final Duration patience;
+
+	/** The addresses of the nodes that must be up. */
+	private final Set<String> expected = new TreeSet<>();
+
+	/** {@code patience} is the time in which a node that has started must be well. */
+	Installation(Plan plan, Servers servers, LinePrinter out, Duration patience) {
+		this.plan = plan;
+		this.servers = servers;
+		this.out = out;
+		this.patience = patience;
+		plan.others().stream().filter(ListedNode::isUp).map(ListedNode::address).forEach(this.expected::add);
+		plan.members()
+			.forEach((step) -> step.facts().findOwnNode().map(ListedNode::address).ifPresent(this.expected::add));
+	}
+
+	void run() throws InterruptedException {
+		this.plan.steps().stream().filter(this.plan::opensFirewall).forEach(this::openFirewall);
+		this.servers.checkPorts(this.plan, true);
+		for (Step member : this.plan.members()) {
+			upgrade(member);
+		}
+		Server.atOnce(this.plan.newcomers(), this::install);
+		if (this.plan.goal().preparesOnly()) {
+			return;
+		}
+		for (Step newcomer : this.plan.newcomers()) {
+			join(newcomer);
+			await(newcomer, () -> findMissingNode(newcomer));
+		}
+		Server first = server(this.plan.first());
+		if (this.plan.addsUserToGroup()) {
+			first.run("add your user to the group docker", List.of("gpasswd", "--add", first.user(), "docker"));
+		}
+		if (this.plan.goal().ingress()) {
+			serveDomains();
+		}
+	}
+
+	private void openFirewall(Step step) {
+		String firewall = step.facts().get("firewall");
+		say(step, "adding rules to " + firewall + " …");
+		List<String> peers = Stream
+			.concat(this.plan.steps()
+				.stream()
+				.filter((other) -> !other.equals(step))
+				.map((other) -> other.address().address()), this.plan.others().stream().map(ListedNode::address))
+			.toList();
+		server(step).run("add rules to " + firewall, List.of("open_" + firewall, step.address().networkInterface(),
+				(this.plan.nodePort() - 1) + "-" + this.plan.nodePort()), peers);
+	}
+
+	/** Returns whether it has installed DockerMod, which restarts an enabled node. */
+	private boolean install(Step step) {
+		PackageFile file = step.file();
+		if (file != null || !step.packages().isEmpty()) {
+			say(step, "installing, which can take some minutes …");
+			server(step).run("install the packages",
+					List.of("install_packages", (file != null) ? server(step).upload(file.path()) : ""),
+					step.packages());
+		}
+		return file != null;
+	}
+
+	private void upgrade(Step step) throws InterruptedException {
+		if (!step.restartsNode()) {
+			await(step, () -> findMissingNode(step));
+			return;
+		}
+		// a node that is down cannot tell which errors the cluster had before
+		boolean wasUp = step.facts().findOwnNode().isPresent();
+		Set<String> known = wasUp ? errors(step).keySet() : Set.of();
+		server(step).run("start the node", List.of("systemctl", install(step) ? "start" : "restart", "dockermod"));
+		await(step, () -> findMissingNode(step).or(() -> wasUp ? findNewError(step, known) : Optional.empty()));
+		say(step, "the node is well, with DockerMod " + step.version() + ".");
+	}
+
+	private void join(Step step) {
+		boolean tlsOnly = step.address().isPublic();
+		if (step.equals(this.plan.first())) {
+			say(step, "creating the cluster …");
+			server(step).run("create the cluster",
+					List.of("dockermod", "cluster", "create", "--name", this.plan.cluster(), "--port",
+							String.valueOf(this.plan.clientPort()), "--interface", step.networkInterface()),
+					tlsOnly ? List.of("--tls-only") : List.of());
+		}
+		else {
+			say(step, "joining the cluster …");
+			server(step).join(
+					server(this.plan.first()).run("invite " + step.facts(), List.of("dockermod", "cluster", "invite")),
+					step.networkInterface(), tlsOnly);
+		}
+	}
+
+	private void serveDomains() {
+		List<ListedNode> nodes = nodes(this.plan.first());
+		for (Step step : this.plan.steps()) {
+			say(step, "starting the proxy for domains …");
+			if (step.facts().has("firewall")) {
+				server(step).run("open ports 80 and 443", List.of("open_ingress_" + step.facts().get("firewall")));
+			}
+			server(step).run("serve domains", List.of("node", "ingress", "add"),
+					nodes.stream()
+						.filter((node) -> node.isUp() && node.address().equals(step.address().address()))
+						.map(ListedNode::name)
+						.toList());
+		}
+	}
+
+	private void await(Step step, Supplier<Optional<String>> check) throws InterruptedException {
+		this.expected.add(step.address().address());
+		Deadline deadline = Deadline.in(this.patience);
+		while (true) {
+			Optional<String> problem;
+			try {
+				problem = check.get();
+			}
+			catch (CommandException ex) {
+				problem = Optional.of(ex.getMessage());
+			}
+			if (problem.isEmpty()) {
+				return;
+			}
+			if (deadline.isExpired()) {
+				throw new CommandException(ExitStatus.FAILED,
+						step.facts() + " is not well after " + this.patience.toSeconds() + " s (" + problem.get()
+								+ "): 'dockermod doctor' and 'journalctl -u dockermod' there show why.");
+			}
+			Thread.sleep(POLL);
+		}
+	}
+
+	private Optional<String> findMissingNode(Step step) {
+		Map<String, String> versions = new HashMap<>();
+		nodes(step).stream().filter(ListedNode::isUp).forEach((node) -> versions.put(node.address(), node.version()));
+		String own = versions.get(step.address().address());
+		if (own != null && !own.equals(step.version())) {
+			return Optional.of("its node still runs " + own);
+		}
+		return this.expected.stream()
+			.filter((address) -> !versions.containsKey(address))
+			.findFirst()
+			.map((address) -> "it finds no node that is up at " + address);
+	}
+
+	private List<ListedNode> nodes(Step step) {
+		return ListedNode.parse(server(step).run("ask its node", List.of("node", "nodes", "--json")));
+	}
+
+	private Optional<String> findNewError(Step step, Set<String> known) {
+		return errors(step).entrySet()
+			.stream()
+			.filter((error) -> !known.contains(error.getKey()))
+			.map(Map.Entry::getValue)
+			.findFirst();
+	}
+
+	/** Returns the errors of doctor by check and node, since their words can change. */
+	private Map<String, String> errors(Step step) {
+		return server(step).doctor()
+			.path("findings")
+			.valueStream()
+			.map(Finding::of)
+			.filter((finding) -> finding.severity() == Severity.ERROR)
+			.collect(Collectors.toMap((finding) -> finding.check() + " " + finding.node(), Finding::what,
+					(one, other) -> one));
+	}
+
+	private Server server(Step step) {
+		return this.servers.of(step.facts());
+	}
+
+	private synchronized void say(Step step, String progress) {
+		this.out.printNow(step.facts() + ": " + progress);
+	}
+
+}

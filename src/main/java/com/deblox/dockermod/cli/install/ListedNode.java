@@ -1,0 +1,27 @@
+package com.deblox.dockermod.cli.install;
+
+import java.util.List;
+
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.output.CliJson;
+
+/**
+ * A row of {@code dockermod nodes}.
+ *
+ * @param address without a port
+ */
+record ListedNode(String name, String address, boolean isUp, String version) {
+
+	/** Leaves out the nodes that are gone and unregistered. */
+	static List<ListedNode> parse(String json) {
+		return CliJson.read(json)
+			.path("nodes")
+			.valueStream()
+			.filter((node) -> node.path("registered").asBoolean(true) || !DryRun.isLost(node))
+			.map((node) -> new ListedNode(CliJson.text(node, "dockerInstance"),
+					CliJson.text(node, "address").replaceFirst(":\\d+$", ""), CliJson.text(node, "state").equals("up"),
+					CliJson.text(node, "version")))
+			.toList();
+	}
+
+}

@@ -1,0 +1,78 @@
+# shellcheck shell=sh
+# What "dockermod cluster install" changes on a server, as root. Each function can be repeated. The arguments of a function are in
+# no process list, so they can be secrets.
+
+# install_packages UPLOAD PACKAGE... also installs and deletes the uploaded file, unless UPLOAD is empty.
+install_packages() {
+  upload=$1 log=/var/log/dockermod-install.log
+  shift
+  trap 'rm -f "$upload"' EXIT
+  set -- "$@" ${upload:+"$upload"}
+  if touches_docker "$@"; then
+    echo "apt would change and restart Docker: finish its upgrade yourself first" >&2
+    return 1
+  fi
+  # With its output in a file, apt goes on if the connection breaks. Ubuntu's needrestart would restart other services.
+  DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get install --yes --no-remove --no-install-recommends --allow-downgrades \
+    -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0 "$@" >"$log" 2>&1 && return
+  { echo "$log ends with:" && tail -n 8 "$log"; } >&2
+  return 1
+}
+
+# open_ufw INTERFACE TCP-PORTS ADDRESS...
+open_ufw() {
+  ports=$(echo "$2" | tr - :)
+  shift 2
+  for address; do
+    ufw allow proto tcp from "$address" to any port "$ports" comment DockerMod &&
+      ufw allow proto udp from "$address" to any port 5702:5703 comment DockerMod || return
+  done
+  ufw allow in on br-+ proto tcp to any port 5710:5729 comment DockerMod
+}
+
+open_ingress_ufw() {
+  ufw allow 80,443/tcp comment DockerMod
+}
+
+# open_firewalld INTERFACE TCP-PORTS ADDRESS...
+open_firewalld() {
+  zone=$(zone_of "$1") ports=$2
+  shift 2
+  for address; do
+    add_to_zone "$zone" --add-rich-rule="rule family=ipv4 source address=$address port port=$ports protocol=tcp accept" \
+      --add-rich-rule="rule family=ipv4 source address=$address port port=5702-5703 protocol=udp accept" || return
+  done
+  add_to_zone trusted --add-interface=dmwg
+}
+
+open_ingress_firewalld() {
+  add_to_zone "$(zone_of "$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')")" --add-port=80/tcp --add-port=443/tcp
+}
+
+zone_of() {
+  found=$(firewall-cmd --get-zone-of-interface="${1:-none}" 2>/dev/null) || found=$(firewall-cmd --get-default-zone)
+  echo "$found"
+}
+
+# A reload would drop the rules that are not permanent.
+add_to_zone() {
+  firewall-cmd --zone "$@" && firewall-cmd --permanent --zone "$@"
+}
+
+# join_cluster INVITATION OPTION...
+join_cluster() {
+  invitation=$1
+  shift
+  printf '%s\n' "$invitation" | dockermod cluster join "$@"
+}
+
+# A member keeps its limits.
+write_limits() {
+  cd /etc/dockermod || return
+  [ -e cluster.yaml ] || { printf %s "$1" >limits.yaml && chmod 644 limits.yaml; }
+}
+
+# replace_secret FILE TEXT keeps the owner and the mode.
+replace_secret() {
+  cd /etc/dockermod && cp -p "$1" ".$1" && printf '%s\n' "$2" >".$1" && mv ".$1" "$1"
+}

@@ -1,0 +1,111 @@
+package com.deblox.dockermod.cli.install;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import com.deblox.dockermod.docs.Page;
+import com.deblox.dockermod.docs.PageRun;
+import com.deblox.dockermod.lab.Lab;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A user without root follows the pages about the installation and the upgrade, with new
+ * Debian 13 servers.
+ */
+@Tag("release-service")
+class InstallLabTests {
+
+	private static final String FUNCTIONS = """
+			export PATH=~/dockermod/script:$PATH
+			says() { local text; text=$("${@:2}" 2>&1) || true; echo "$text"; [[ $text == *$1* ]]; }
+			""";
+
+	private final Lab lab = Lab.running();
+
+	@AfterEach
+	void off() {
+		this.lab.run("debian-off");
+	}
+
+	@Test
+	void userInstallsThreeServersAddsOneAndUpgradesWithoutLosingARequest() throws Exception {
+		this.lab.run("servers", "4");
+		follow("install.md",
+				"""
+						ssh root@host-b iptables -A INPUT -p udp --dport 5702 -j DROP
+						says 'host-b cannot be reached*:5702/udp*Nothing was changed' dockermod cluster install root@host-a root@host-b
+						ssh root@host-b 'iptables -F INPUT && ! command -v docker'
+						""",
+				"""
+						says host-a*host-b*host-c*host-d dockermod --context production nodes
+						says hello-web-3 docker --context production ps
+						says inactive ssh root@host-a ufw status
+						""");
+		follow("upgrade.md", """
+				script/lab/next-package.sh 99.0.0
+				daemon=$(ssh root@host-a pidof dockerd)
+				(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
+				  for host in host-a host-b host-c; do
+				    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
+				  done
+				  sleep 0.2
+				done >~/requests 2>&1) &
+				""",
+				"""
+						touch ~/upgraded && wait
+						sort ~/requests | uniq -c
+						[[ $(sort -u ~/requests) == 200 && $(ssh root@host-a pidof dockerd) == "$daemon" ]]
+						[[ $(dockermod --context production nodes --format '{{.State}} {{.Version}}' | grep -c 'up 99.0.0') == 4 ]]
+						""");
+	}
+
+	/** The lab has no route to the internet, where nobody uses these addresses. */
+	@Test
+	void installGoesOnAfterFailureAndOpensOnlyEncryptedPortsAtPublicAddresses() throws Exception {
+		this.lab.run("servers", "3");
+		Page page = Page.read(Path.of("docs/install.md"));
+		run(page, List.of(fence(2, FUNCTIONS
+				+ """
+						ssh admin@host-c sudo ip address add 192.88.99.3/24 dev eth0
+						ssh root@host-b 'ip address add 192.88.99.2/24 dev eth0 && apt-get -qq update && apt-get -qq install firewalld >/dev/null &&
+						  systemctl start firewalld && mv /srv/mirror/restic.deb /srv'
+						says 'host-c at 10.*host-b at 10.*in firewalld' dockermod cluster install --dry-run admin@host-c root@host-b
+						install='dockermod cluster install admin@host-c=192.88.99.3 root@host-b=192.88.99.2'
+						says 'host-b: could not install*restic*has stopped here' $install
+						ssh root@host-b mv /srv/restic.deb /srv/mirror
+						$install
+						says 192.88.99.2:2376*192.88.99.3:2376 dockermod --context dockermod nodes
+						for server in admin@host-c root@host-b; do
+						  ssh $server ss -Hltun | tee ~/ports
+						  [[ $(awk '$5 !~ /127\\.0\\.|::1]/ { sub(".*:", "", $5); print $5 }' ~/ports | sort -nu | xargs) == '22 2376 5700 5701' ]]
+						done
+						says 'host-b is in the cluster*Nothing was changed' dockermod cluster install root@host-a root@host-b
+						""")));
+	}
+
+	private static void follow(String name, String before, String after) throws Exception {
+		Page page = Page.read(Path.of("docs", name));
+		List<Page.Fence> fences = new ArrayList<>(page.commands("servers"));
+		fences.addFirst(fence(1, FUNCTIONS + before));
+		fences.add(fence(page.lines().size(), after));
+		run(page, fences);
+	}
+
+	private static Page.Fence fence(int line, String script) {
+		return new Page.Fence(line, "sh", "servers", List.of(), "", script.lines().toList());
+	}
+
+	/**
+	 * The laptop has the package already, and its user must own the folder of the run.
+	 */
+	private static void run(Page page, List<Page.Fence> fences) throws Exception {
+		new PageRun(page, 1800, "sh", "-c",
+				"chown -R $(script/cluster laptop id -u) $3 && exec script/cluster laptop \"$@\"", "sh")
+			.as((line) -> line.replaceFirst("^(script/package|git pull).*", ""))
+			.run(fences);
+	}
+
+}
