@@ -78,6 +78,8 @@ replace_internet() {
   mkdir "$1/srv/images" "$units"/{docker,dockermod}.service.d
   cp "$IMAGES" "$(traefik_stand_in)" "$(stand_ins nginx)" "$1/srv/images"
   install -m 644 "$STATE/pebble.pem" "$1/srv"
+  # Nothing listens there, so a lookup fails at once.
+  echo "nameserver $SUBNET.1" >"$1/etc/resolv.conf"
   cat >"$units/docker.service.d/lab.conf" <<'END'
 [Service]
 ExecStartPost=find /srv/images -type f -exec docker load --quiet --input {} \; -delete
