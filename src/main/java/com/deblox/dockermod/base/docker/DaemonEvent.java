@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record DaemonEvent(String type, String action, String actorId, Map<String, String> attributes, Instant time) {
 
-	static DaemonEvent of(JsonNode message) {
+	public static DaemonEvent of(JsonNode message) {
 		Map<String, String> attributes = new LinkedHashMap<>();
 		message.path("Actor")
 			.path("Attributes")

@@ -91,4 +91,9 @@ public enum TemporaryName {
 		return withoutComposePrefix(withoutRetiredSuffix(original(name)));
 	}
 
+	/** Whether {@code dockermod run} gives such a name. */
+	public static boolean isOfOneOff(String name) {
+		return name.matches(".+-run-[0-9a-f]{16}");
+	}
+
 }

@@ -57,7 +57,9 @@ final class ComposeSources {
 
 	private final Set<String> variables = new TreeSet<>();
 
-	private final Set<List<Object>> visited = new HashSet<>();
+	private final Set<String> services = new TreeSet<>();
+
+private final Set<List<Object>> visited = new HashSet<>();
 
 	ComposeSources(LocalProject project) {
 		this.project = project;
@@ -68,6 +70,11 @@ final class ComposeSources {
 	/** Returns the files, and whether a relative path names them. */
 	Map<Path, Boolean> files() {
 		return this.files;
+	}
+
+	/** Returns the services of all profiles. */
+	Set<String> services() {
+		return this.services;
 	}
 
 	/** Returns the values that the files use, and that a node cannot find in them. */
@@ -86,6 +93,7 @@ final class ComposeSources {
 	private void readProject(Path file, Scope scope) {
 		for (Node document : documents(file)) {
 			items(get(document, "include")).forEach((include) -> readInclude(include, scope));
+this.services.addAll(entries(get(document, "services")).keySet());
 			entries(get(document, "services")).forEach((name, service) -> readService(service, document, scope,
 					this.project.model().path("services").has(name)));
 			Stream.of("configs", "secrets")

@@ -101,8 +101,10 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		LocalProject project = read(this.compose.locate(LocalCompose.here(this.parent.environment())));
 		checkCluster(project.model().path(IntendedCluster.SECTION).path(IntendedCluster.KEY));
+		LocalTasks tasks = LocalTasks.read(project);
 		DeployFiles files = new DeployFiles(project);
-		List<String> built = this.noBuild ? List.of() : project.servicesWithBuild();
+		files.addTasks(tasks);
+		List<String> built = this.noBuild ? List.of() : Stream.concat(project.servicesWithBuild().stream(), tasks.withBuild().stream()).toList();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		files.addTo(request);
 		// an older node refuses unknown fields, but not unknown options
@@ -123,7 +125,7 @@ public final class DeployCommand implements Callable<Integer> {
 			.put("accept", this.force);
 		built.forEach(request.putArray("built")::add);
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow)
-			.of(project.imagesWithout(built)));
+			.of(Stream.concat(project.imagesWithout(built).stream(), tasks.pulledImages()).toList()));
 
 		ProjectRun run = new ProjectRun(this.parent, project.name());
 		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, project, files, built, request);
@@ -210,7 +212,7 @@ public final class DeployCommand implements Callable<Integer> {
 			return ExitStatus.SUCCESS;
 		}
 		if (!built.isEmpty()) {
-			new ProjectBuild(this.parent).run(project);
+			new ProjectBuild(this.parent).runAll(project, built);
 		}
 		snapshots.send(options, isSameFolder, out);
 		run.follow("deploy", home, request);
@@ -274,7 +276,7 @@ public final class DeployCommand implements Callable<Integer> {
 		for (JsonNode step : preview.path("services")) {
 			String service = text(step, "service");
 			String own = project.model().path("services").path(service).path("image").asString("");
-			if (built.contains(service) && !own.equals(text(step, "image"))) {
+			if (built.contains(service) && project.model().path("services").has(service) && !own.equals(text(step, "image"))) {
 				throw new CommandException(ExitStatus.FAILED,
 						"The service " + service + " would be built as '" + own + "', and run '" + text(step, "image")
 								+ "', because of settings that only " + text(preview, "dockerInstance")

@@ -81,7 +81,10 @@ final class DeployFiles {
 
 	private final Map<String, String> inodes = new TreeMap<>();
 
-	private final JsonNode proxies;
+	/** A line for each path that a service of another profile will lack. */
+private final List<String> lackedByTasks = new ArrayList<>();
+
+private final JsonNode proxies;
 
 	DeployFiles(LocalProject project) {
 		this.project = project;
@@ -92,13 +95,8 @@ final class DeployFiles {
 			.stream()
 			.filter(project::contains)
 			.forEach((file) -> addSource(file, project.nameOf(file), false));
-		ComposeSources sources = new ComposeSources(project);
-		this.variables.putAll(sources.variables());
-		this.variables.keySet().removeAll(project.ofHost());
-		this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : environment.variable(name));
-		sources.files()
-			.forEach((file, isRelative) -> addSource(file,
-					(isRelative || project.contains(file)) ? project.nameOf(file) : file.toString(), true));
+addSources(new ComposeSources(project));
+this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : environment.variable(name));
 		Map<Path, Boolean> mounts = ProjectMounts.of(project);
 		mounts.entrySet()
 			.stream()
@@ -113,6 +111,43 @@ final class DeployFiles {
 			.sorted(Comparator.comparing((Path path) -> Files.isDirectory(path))
 				.thenComparing((path) -> !isWritable(path)))
 			.forEach(this::addMount);
+	}
+
+	private void addSources(ComposeSources sources) {
+		this.variables.putAll(sources.variables());
+		this.variables.keySet().removeAll(this.project.ofHost());
+		sources.files().forEach((file, isRelative) -> addSource(file,
+					(isRelative || this.project.contains(file)) ? this.project.nameOf(file) : file.toString(), true));
+	}
+
+	/**
+	 * Adds the small texts that the services of other profiles read. The node does not
+	 * know what those write, so no such path may be sent.
+	 */
+void addTasks(LocalTasks tasks) {
+		Set<Path> written = new HashSet<>(this.writable);
+		tasks.each().values().forEach((task) -> ProjectMounts.inFolder(task).entrySet().stream()
+			.filter(Map.Entry::getValue).forEach((mount) -> written.add(real(mount.getKey()))));
+		
+		tasks.each().forEach((name, task) -> {
+			Set<String> before = Set.copyOf(this.texts.keySet());
+			try {
+				addSources(new ComposeSources(task));
+			}
+			catch (CommandException ex) {
+				this.texts.keySet().retainAll(before);
+				this.lackedByTasks.add("'dockermod run " + name + "' will fail: " + ex.getMessage());
+			}
+			for (Path path : ProjectMounts.inFolder(task).keySet()) {
+				boolean isData = written.stream().anyMatch((data) -> real(path).startsWith(data) || data.startsWith(real(path)));
+				boolean isSent = this.trees.contains(path) || this.modes.has(this.project.nameOf(path));
+				if (!isSent && Files.exists(path) && hasFiles(path) && (isData ? !Files.isDirectory(path) : !addTexts(path))) {
+					this.lackedByTasks.add(this.project.nameOf(path) + " is not sent for 'dockermod run " + name
+							+ "', because it is writable or no small text: give the service 'scale: 0' in place of its profile.");
+				}
+			}
+		});
+		
 	}
 
 	private void addSource(Path file, String name, boolean mayBeOutside) {
@@ -299,7 +334,8 @@ final class DeployFiles {
 			out.print("Proxies, from Docker's config.json: " + String.join(", ", this.proxies.propertyNames()));
 		}
 		leftOut().filter((line) -> !isSameFolder).ifPresent(out::print);
-		out.flush();
+		this.lackedByTasks.stream().filter((line) -> !isSameFolder).forEach(out::print);
+out.flush();
 	}
 
 	/** Returns the line about the folders that count as data. */

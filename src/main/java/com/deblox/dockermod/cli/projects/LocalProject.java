@@ -64,6 +64,10 @@ public record LocalProject(LocalCompose compose, List<String> flags, Path direct
 				"name");
 	}
 
+	LocalProject withModel(JsonNode model) {
+		return new LocalProject(this.compose, this.flags, this.directory, this.composeFiles, this.envFiles, this.profiles, this.isSearched, this.ofHost, model);
+	}
+
 	/** Returns the path from the project directory, as a node writes it. */
 	String nameOf(Path file) {
 		// on Windows, no relative path leads to another drive

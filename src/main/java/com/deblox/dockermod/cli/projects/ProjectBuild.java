@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -19,9 +20,27 @@ public record ProjectBuild(Invocation command) {
 
 	private static final Duration BUILD_TIME = Duration.ofHours(2);
 
-	public void run(LocalProject project) {
+	/** Builds some services. The failure of one whose profile is off is only a warning. */
+	void runAll(LocalProject project, List<String> services) {
+		// these come first, because compose may also build what they depend on
+		for (String task : services.stream().filter((name) -> !project.model().path("services").has(name)).toList()) {
+			try {
+				run(project, task);
+			}
+			catch (CommandException ex) {
+				this.command.err().printNow("Warning: The build of " + task + " has failed, so 'dockermod run " + task
+						+ "' gets the image of an earlier build, if there is one. Its profile is off, so the deploy goes on.");
+			}
+		}
+		if (!project.servicesWithBuild().isEmpty()) {
+			run(project);
+		}
+	}
+
+	public void run(LocalProject project, String... services) {
 		try {
 			ProcessBuilder build = project.compose().command(project.flags(), "build").redirectErrorStream(true);
+build.command().addAll(List.of(services));
 			DockerConnection.use(this.command, build, () -> {
 				follow(build.start());
 				return true;

@@ -29,13 +29,23 @@ final class ProjectMounts {
 	 * outside the project directory belongs to the host, and is left out.
 	 */
 	static Map<Path, Boolean> of(LocalProject project) {
-		Map<Path, Boolean> mounts = new TreeMap<>();
-		visit(project.model(), (source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes,
-				Boolean::logicalOr));
+Map<Path, Boolean> mounts = all(project);
 		if (!mounts.keySet().stream().allMatch(project::contains)) {
 			Set<Path> above = writtenAsRelative(project);
 			mounts.keySet().removeIf((path) -> !project.contains(path) && !above.contains(path));
 		}
+		return mounts;
+	}
+
+	static Map<Path, Boolean> inFolder(LocalProject project) {
+		Map<Path, Boolean> mounts = all(project);
+		mounts.keySet().removeIf((path) -> !project.contains(path));
+		return mounts;
+	}
+
+	private static Map<Path, Boolean> all(LocalProject project) {
+		Map<Path, Boolean> mounts = new TreeMap<>();
+		visit(project.model(), (source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes, Boolean::logicalOr));
 		return mounts;
 	}
 

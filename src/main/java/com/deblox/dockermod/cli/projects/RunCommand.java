@@ -1,18 +1,12 @@
 package com.deblox.dockermod.cli.projects;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -39,9 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Command(name = "run",
 		description = "Runs a command in a one-off container of a deployed service, with its image, secrets, files, volumes and networks. "
-				+ "The container gets no requests, and is removed when the command exits or you disconnect.",
+				+ "The container gets no requests, and is removed when the command exits or, without --detach, when you disconnect.",
 		footer = { "",
-				"Options go before the service. Once the command has started, the exit status is its own. This machine needs the docker command, but no daemon." })
+				"Options go before the service. Once the command has started, the exit status is its own, but never 0 if it was stopped. This machine needs the docker command, but no daemon." })
 public final class RunCommand implements Callable<Integer> {
 
 	/** Docker cannot turn detaching off, and a console needs its default, Ctrl-P. */
@@ -82,28 +76,58 @@ public final class RunCommand implements Callable<Integer> {
 	@Option(names = { "-T", "--no-tty" }, description = "Use pipes, even in a terminal")
 	private boolean noTty;
 
+	@Option(names = { "-d", "--detach" }, description = "Print the container's name, and let it run on. 'dockermod status' shows the result")
+	private boolean detach;
+
+	@Option(names = "--repair", description = "Let it write to the files of a database. Stop that one first")
+	private boolean repair;
+
+	@Option(names = "--rm", description = "Accepted as in compose. The container is always removed")
+	@SuppressWarnings("UnusedVariable")
+	private boolean remove;
+
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
 
 	@Override
 	public Integer call() {
 		ObjectNode request = request();
-		Path docker = this.parent.environment().program("docker");
-		if (docker == null) {
-			throw new CommandException(ExitStatus.FAILED,
-					"This machine lacks the docker command, which attaches to the container: install it. It needs no daemon here");
-		}
 		String name = this.project.resolve(this.parent.environment());
 		ProjectRun target = new ProjectRun(this.parent, name);
 		JsonNode preview = this.parent.node()
 			.exchangeIfKnown("POST", target.path("run", this.node).with("preview", true), request, NodeClient.TIMEOUT,
 					"cannot run one-off containers: upgrade it first");
 		if (this.dryRun) {
-			this.parent.out()
-				.printNow("The command would run on " + CliJson.text(preview, "dockerInstance")
-						+ ", with the settings of " + CliJson.text(preview, "replica") + ".");
+			this.parent.out().printNow(preview.has("replica") ? "The command would run on " + CliJson.text(preview, "dockerInstance")
+						+ ", with the settings of " + CliJson.text(preview, "replica") + "." : "The command would run with the settings in the deployed files.");
 			return ExitStatus.SUCCESS;
 		}
+		return this.detach ? detach(target, request) : attach(target, request);
+	}
+
+	private int detach(ProjectRun target, JsonNode request) {
+		try (InputStream response = open(target, request)) {
+			OneOffWatch container = new OneOffWatch(response);
+			this.parent.out().printNow(container.name());
+			container.describeReadOnly().ifPresent(this.parent.err()::printNow);
+			return ExitStatus.SUCCESS;
+		}
+		catch (IOException | JacksonException ex) {
+			throw new CommandException(ExitStatus.NO_NODE, "The response broke off: 'dockermod status' shows whether the command has started", ex);
+		}
+	}
+
+	private InputStream open(ProjectRun target, JsonNode request) {
+		return this.parent.node().download(target.path("run", this.node), request, Map.of(), MoveCommand.PLANNING_TIME, ProjectRun.SILENCE);
+	}
+
+	private int attach(ProjectRun target, JsonNode request) {
+		Path docker = this.parent.environment().program("docker");
+		if (docker == null) {
+			throw new CommandException(ExitStatus.FAILED,
+					"This machine lacks the docker command, which attaches to the container: install it. It needs no daemon here");
+		}
+
 		ProcessBuilder start = new ProcessBuilder(docker.toAbsolutePath().toString(), "start", "--attach",
 				"--interactive", "--detach-keys=" + DETACH_KEYS)
 			.inheritIO();
@@ -119,19 +143,24 @@ public final class RunCommand implements Callable<Integer> {
 	}
 
 	private int run(ProjectRun target, JsonNode request, ProcessBuilder start) throws IOException {
-		try (InputStream response = this.parent.node()
-			.download(target.path("run", this.node), request, Map.of(), MoveCommand.PLANNING_TIME,
-					ProjectRun.SILENCE)) {
-			BufferedReader lines = new BufferedReader(new InputStreamReader(response, StandardCharsets.UTF_8));
-			start.command().add(target.printUntil("id", lines, "").asString(""));
-			return await(start.start(), response);
+		try (InputStream response = open(target, request)) {
+			OneOffWatch container = new OneOffWatch(response);
+			start.command().add(container.id());
+			int status = container.await(start.start());
+			if (status != 0) {
+				container.describeReadOnly().ifPresent(this.parent.err()::printNow);
+			}
+			return status;
 		}
 	}
 
 	private ObjectNode request() {
 		ObjectNode request = JsonNodeFactory.instance.objectNode()
 			.put("service", this.service)
-			.put("tty", this.parent.environment().terminal() && !this.noTty)
+			.put("tty", this.parent.environment().terminal() && !this.noTty && !this.detach)
+			// an older node refuses these two fields
+			.put("detach", this.detach ? Boolean.TRUE : null)
+			.put("repair", this.repair ? Boolean.TRUE : null)
 			.put("entrypoint", this.entrypoint)
 			.put("user", this.user)
 			.put("workdir", this.workdir)
@@ -153,31 +182,6 @@ public final class RunCommand implements Callable<Integer> {
 		return variable + "=" + value;
 	}
 
-	/**
-	 * Returns the status of the command. If the response ends first, the node stops the
-	 * command, which may then exit with 0 although its work is not done.
-	 */
-	private static int await(Process docker, InputStream response) {
-		CompletableFuture<?> end = CompletableFuture.runAsync(() -> drain(response),
-				Thread.ofPlatform().daemon()::start);
-		CompletableFuture.anyOf(docker.onExit(), end).join();
-		if (!end.isDone()) {
-			return docker.exitValue();
-		}
-		// docker needs a moment to restore the terminal
-		docker.destroy();
-		docker.onExit().completeOnTimeout(docker, 5, TimeUnit.SECONDS).join().destroyForcibly();
-		throw new CommandException(ExitStatus.NO_NODE,
-				"The connection with the node broke off, so the container is stopped: check how far the command has come, and run it again");
-	}
-
-	private static void drain(InputStream response) {
-		try {
-			response.transferTo(OutputStream.nullOutputStream());
-		}
-		catch (IOException ex) {
-			// any end of the response means the same
-		}
-	}
+	
 
 }

@@ -31,6 +31,12 @@ public enum Capability {
 	 */
 	SITE_OPTIONS,
 
+	/**
+	 * It runs services without containers and detached one-offs, and keeps one-offs from
+	 * the files of databases.
+	 */
+	TASKS,
+
 	/** It can deploy in the place of a home whose disk is full. */
 	FULL_HOMES,
 

@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
+import com.deblox.dockermod.features.backups.databases.ServerMounts;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.DataSwap;
@@ -41,7 +42,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupProperties.class)
-@Import({ BackupsController.class, BackupFilter.class, BackupSubjects.class, BackupJournals.class,
+@Import({ BackupsController.class, ServerMounts.class, BackupFilter.class, BackupSubjects.class, BackupJournals.class,
 		DataSwap.Settlement.class, BackupImages.class, Backups.class, BackupPlanner.class, BackupSequence.class,
 		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
 		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,

@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.ComposeVolume;
+import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
@@ -52,6 +53,9 @@ public final class ComposeModel {
 
 	private final Set<String> kept = new HashSet<>();
 
+	/** A model for each service whose profile is off. */
+	private final Map<String, ComposeModel> inactive = new TreeMap<>();
+
 	private final Set<MountedFile> files = new LinkedHashSet<>();
 
 	/** The {@code config.json} of compose. */
@@ -78,8 +82,34 @@ public final class ComposeModel {
 	}
 
 	public ComposeModel copy() {
-		ComposeModel copy = new ComposeModel(this.project, this.folder, this.json.deepCopy(), this.secrets);
+		ComposeModel copy = with(this.json.deepCopy());
 		copy.kept.addAll(this.kept);
+		return copy;
+	}
+
+	/** Returns a model with one service, and with what that uses. */
+	public ComposeModel only(String service) {
+		ComposeModel part = with(InactiveServices.only(service, this.json));
+		List<String> paths = service(service).json().findValuesAsString("subpath");
+		this.files.stream().filter((file) -> paths.contains(file.subpath())).forEach(part.files::add);
+		return part;
+	}
+
+	/** The cluster keeps the files of such a service, too. */
+	void addInactive(String service, ComposeModel model) {
+		this.inactive.put(service, model);
+		model.files.stream().filter(MountedFile::isPortable).forEach(this.files::add);
+	}
+
+	/** Returns the model of each service to which a deploy gives no container. */
+	public Map<String, ComposeModel> tasks() {
+		Map<String, ComposeModel> tasks = new TreeMap<>(this.inactive);
+		allServices().filter((service) -> service.replicas() == 0).forEach((service) -> tasks.put(service.name(), this));
+		return tasks;
+	}
+
+	private ComposeModel with(ObjectNode json) {
+		ComposeModel copy = new ComposeModel(this.project, this.folder, json, this.secrets);
 		copy.config = this.config;
 		copy.variables.putAll(this.variables);
 		return copy;
@@ -238,6 +268,7 @@ public final class ComposeModel {
 
 	/** Sets the images of some services, and keeps compose from pulling newer ones. */
 	public void setImages(Map<String, String> images) {
+this.inactive.values().forEach((model) -> model.setImages(images));
 		services().forEach((name, service) -> {
 			if (images.containsKey(name)) {
 				service.put("pull_policy", "missing");

@@ -12,9 +12,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.ComposeText;
+import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -56,6 +59,8 @@ public final class ModelLoader {
 
 	private final Set<String> warnings = new LinkedHashSet<>();
 
+	private final Map<String, String> unusable = new TreeMap<>();
+
 	private Map<String, String> files = Map.of();
 
 	private Map<String, String> asRead = Map.of();
@@ -81,17 +86,12 @@ public final class ModelLoader {
 	public ComposeModel load(Map<String, String> files, Set<String> existing, List<MountedFile> mounted)
 			throws IOException, InterruptedException {
 		ObjectNode read = parse(files);
-		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), read,
-				new ModelSecrets(this.project.name(), this.secrets));
+		InactiveServices inactive = mentions("profiles") ? readInactive(read) : InactiveServices.NONE;
 		this.asRead = ModelDigest.settings(read);
-		model.setClient(this.options);
+		ComposeModel model = modelOf(read);
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
 		this.warnings.addAll(new ModelCheck(model.allServices().toList()).run(files.containsKey(DeployOptions.FILE)));
-		this.warnings
-			.addAll(new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : files, mounted)
-				.embed(this.hosts));
-		model.setVariables(valuesOf(model.neededVariables()));
-		model.secrets().check(model);
+		this.warnings.addAll(complete(model, mounted));
 		model.secrets()
 			.variables()
 			.stream()
@@ -99,9 +99,59 @@ public final class ModelLoader {
 			.forEach((name) -> this.warnings.add("The cluster's secret " + name
 					+ " counts, and not the value in your env file: delete that line. The history keeps that file, so give the secret another value."));
 		if (!model.services().keySet().containsAll(existing)) {
-			config("", "--profile=*", "--services").lines().forEach(model::keep);
+			config("", AllProfiles.OPTION, "--services").lines().forEach(model::keep);
 		}
+		addInactive(inactive, model, mounted);
 		return model;
+	}
+
+	private boolean mentions(String word) {
+		return Stream.of(this.files, this.options.outside())
+			.flatMap((texts) -> texts.entrySet().stream())
+			.anyMatch((file) -> !file.getKey().equals(DeployOptions.FILE) && file.getValue().contains(word));
+	}
+
+	private ComposeModel modelOf(ObjectNode json) {
+		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), json,
+				new ModelSecrets(this.project.name(), this.secrets));
+		model.setClient(this.options);
+		return model;
+	}
+
+	/** Gives a model its files and its secrets, and returns warnings. */
+	private List<String> complete(ComposeModel model, List<MountedFile> mounted) throws IOException, InterruptedException {
+		List<String> found = new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : this.files, mounted).embed(this.hosts);
+		model.setVariables(valuesOf(model.neededVariables()));
+		model.secrets().check(model);
+		return found;
+	}
+
+	private InactiveServices readInactive(ObjectNode active) {
+		Set<String> ofActive = Set.copyOf(this.warnings);
+		InactiveServices found = InactiveServices.read(active, new AllProfiles((words) -> config("", words)));
+		this.warnings.retainAll(ofActive);
+		return found;
+	}
+
+	/** A fault of a service whose profile is off shows only when somebody runs it. */
+	private void addInactive(InactiveServices inactive, ComposeModel active, List<MountedFile> mounted) throws IOException, InterruptedException {
+		this.unusable.putAll(inactive.errors());
+		for (Map.Entry<String, ObjectNode> service : inactive.models().entrySet()) {
+			try {
+				ComposeModel model = modelOf(service.getValue());
+				new ModelCheck(model.allServices().toList()).run(true);
+				complete(model, Stream.concat(mounted.stream(), active.files().stream()).toList());
+				active.addInactive(service.getKey(), model);
+			}
+			catch (EngineException ex) {
+				this.unusable.put(service.getKey(), String.valueOf(ex.getMessage()));
+			}
+		}
+	}
+
+	/** Returns the reason for each service whose profile is off, and that cannot be run. */
+	public Map<String, String> unusable() {
+		return this.unusable;
 	}
 
 	/** Returns the JSON of the model, before the node has checked or changed it. */
@@ -163,9 +213,10 @@ public final class ModelLoader {
 		(input.isEmpty() ? composeFiles : List.of("-")).forEach((file) -> arguments.add("--file=" + file));
 		envFiles().forEach((file) -> arguments.add("--env-file=" + file));
 		this.options.profiles().forEach((profile) -> arguments.add("--profile=" + profile));
-		// the last option belongs to the command, and the others to compose itself
-		arguments.addAll(List.of(words));
-		arguments.add(arguments.size() - 1, "config");
+		// a profile belongs to compose itself, and the other words to the command
+		Stream.of(words).filter(AllProfiles.OPTION::equals).forEach(arguments::add);
+		arguments.add("config");
+		Stream.of(words).filter((word) -> !word.equals(AllProfiles.OPTION)).forEach(arguments::add);
 		boolean hasHome = this.layout.hasFilesOnHost() && !this.options.home().isEmpty();
 		return read(new ComposeProgram.Command(arguments, hasHome
 				? Map.of("PWD", folder, "HOME", this.workspace.inside(this.options.home())) : Map.of("PWD", folder),
@@ -235,7 +286,7 @@ public final class ModelLoader {
 		return log.matches() ? log.group(1).replace("\\\"", "\"") : line;
 	}
 
-	private static ObjectNode json(String text) {
+	static ObjectNode json(String text) {
 		try {
 			return JsonMapper.shared().readValue(text, ObjectNode.class);
 		}

@@ -14,10 +14,8 @@ import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
-import com.deblox.dockermod.features.deploys.containers.OneOffCommand;
-import com.deblox.dockermod.features.deploys.containers.OneOffContainers;
+import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.request.CallReader;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
@@ -91,9 +89,7 @@ public final class ComposeFilter implements EngineFilter {
 			case PURGE -> lines(context,
 					() -> services.purge().start(project, PurgeSequence.Request.of(request.path()), context));
 			case PROGRESS -> lines(context, () -> projects.progress(project));
-			case ONE_OFF -> services.oneOffs()
-				.open(String.valueOf(request.path().parameter("replica")),
-						OneOffCommand.of(DockerFormat.readLeniently(request.body())), context);
+			case ONE_OFF, TASK, PREVIEW_TASK -> services.oneOffs().answer(verb, project, request);
 			case HOOKS -> json(projects.hooks(project, context));
 		};
 	}
@@ -133,7 +129,7 @@ public final class ComposeFilter implements EngineFilter {
 
 	/** The beans that the filter resolves lazily. */
 	record Services(LocalProjects projects, PurgeSequence purge, CallReader reader, DeployChecks checks,
-			DeploySequence sequence, OneOffContainers oneOffs) {
+			DeploySequence sequence, OneOffs oneOffs) {
 
 	}
 

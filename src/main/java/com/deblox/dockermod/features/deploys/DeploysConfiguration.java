@@ -2,8 +2,6 @@ package com.deblox.dockermod.features.deploys;
 
 import java.time.Clock;
 
-import com.deblox.dockermod.base.docker.DaemonMonitor;
-import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
@@ -14,7 +12,6 @@ import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.LastDeploys;
 import com.deblox.dockermod.features.deploys.containers.LostInputs;
-import com.deblox.dockermod.features.deploys.containers.OneOffContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -39,7 +36,6 @@ import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.server.security.RoleRights;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -62,12 +58,7 @@ class DeploysConfiguration {
 		return new DeployHistory(maps.open("compose-deploys", Deploy.class), clock);
 	}
 
-	@Bean
-	OneOffContainers oneOffContainers(NodeName self, @Qualifier("hostEngine") Engine host, DaemonMonitor monitor) {
-		OneOffContainers containers = new OneOffContainers(self, host);
-		monitor.addListener(containers);
-		return containers;
-	}
+	
 
 	@Bean
 	ComposeFilter composeFilter(NodeName self, RoleRights rights, ObjectProvider<ComposeFilter.Services> services) {

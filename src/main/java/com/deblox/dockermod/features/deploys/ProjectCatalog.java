@@ -139,7 +139,7 @@ public final class ProjectCatalog {
 	public Map<String, Integer> lastDeployed(ProjectId project) {
 		Map<String, Integer> services = new TreeMap<>();
 		this.history.of(project).stream().findFirst().ifPresent((last) -> {
-			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
+			Stream.concat(last.images().keySet().stream(), last.waiting().stream()).filter((name) -> !last.tasks().contains(name))
 				.forEach((name) -> services.put(name, 0));
 			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
 		});
@@ -189,6 +189,14 @@ public final class ProjectCatalog {
 			.orElse(null);
 	}
 
+	/** Returns the image of each service to which the last deploy has given no container. */
+	public List<TaskImage> taskImages(String name, String owner, NodeName host) {
+return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, host))).stream().limit(1)
+			.flatMap((last) -> last.tasks().stream()
+				.flatMap((task) -> Stream.ofNullable(last.images().get(task)).map((image) -> new TaskImage(task, image.name(), image.id()))))
+			.toList();
+	}
+
 	/** Returns the host of a container that this class has listed. */
 	public static NodeName nodeOf(ContainerSummary row) {
 		return ProjectContainers.nodeOf(row);
@@ -233,6 +241,10 @@ public final class ProjectCatalog {
 						.filter((project) -> this.history.of(project).isEmpty()))
 			.distinct()
 			.toList();
+	}
+
+/** The image of a service without a container. */
+	public record TaskImage(String service, String name, String id) {
 	}
 
 }

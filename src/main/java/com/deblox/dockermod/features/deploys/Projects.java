@@ -329,7 +329,7 @@ public final class Projects implements Secrets.Deployments {
 		return (stored != null) ? stored.layout() : null;
 	}
 
-	private ProjectId find(Target target) {
+	ProjectId find(Target target) {
 		ProjectId project = locate(target);
 		followFailover(project, target.context());
 		return project;

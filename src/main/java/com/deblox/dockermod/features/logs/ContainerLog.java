@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.streams.JsonLine;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import org.jspecify.annotations.Nullable;
@@ -217,7 +218,10 @@ final class ContainerLog {
 			tell(this.position.isBegun() ? this.container.name() + " was removed" : answer.errorMessage(), "removed");
 			return false;
 		}
-		tell(answer.errorMessage(), null);
+		// a console has no log, which is no fault in the logs of its project
+		if (answer.status() != 501 || !TemporaryName.isOfOneOff(this.container.name())) {
+			tell(answer.errorMessage(), null);
+		}
 		return answer.status() >= 500 && answer.status() != 501;
 	}
 

@@ -86,7 +86,7 @@ class DeployDiscoveryTests {
 		assertThat(result.out()).contains("sends a folder): a$b\n");
 		assertThat(this.user.sent("/files").propertyNames()).containsExactlyInAnyOrder("compose.yaml",
 				"compose.override.yaml", ".env", "web.env", "base/base.yaml", "base/top.env", "db/compose.yaml",
-				"db/.env", "db/db.env", "labels", "key.txt", "my conf/a");
+				"db/.env", "db/db.env", "labels", "key.txt", "my conf/a", "debug.env");
 		assertThat(this.user.sent("/options/variables").propertyNames()).containsExactly("B", "BARE", "IN_FILE",
 				"LISTED", "PASSED", "WORD");
 		assertThat(this.user.sent("/options/envFiles")).isEmpty();

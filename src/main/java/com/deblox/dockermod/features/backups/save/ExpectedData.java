@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.SavedContainer;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -114,6 +115,20 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 			}
 		});
 		return errors;
+	}
+
+	/** Describes the services without containers, so that the backup has their images. */
+	List<SavedContainer> describeTasks(Map<NodeName, BackupPlan.Summary> plans) {
+		List<String> saved = plans.values().stream().flatMap((plan) -> Stream.ofNullable(plan.containers()))
+			.flatMap(List::stream).map(SavedContainer::service).toList();
+		return plans.entrySet().stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.getValue().project())
+				.flatMap((files) -> this.catalog.taskImages(files.name(), files.owner(), plan.getKey()).stream()))
+			.distinct()
+			.filter((task) -> !saved.contains(task.service()))
+			.map((task) -> new SavedContainer(task.service(), task.service(), "", false, task.name(), task.id(),
+					this.images.find(task.id()).stream().flatMap(ImageDetails::digests).distinct().toList(), Map.of()))
+			.toList();
 	}
 
 	/** Whether a lost host is known to have no data of the project in some plans. */

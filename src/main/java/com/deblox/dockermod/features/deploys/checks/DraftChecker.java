@@ -43,6 +43,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
+import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -107,7 +108,8 @@ public final class DraftChecker {
 				.keySet()
 				.stream()
 				.collect(Collectors.toMap(Function.identity(), model::imageOf));
-			// a rollback names an image otherwise if its tag has moved, which alone is no
+			model.tasks().forEach((name, own) -> images.put(name, own.imageOf(name)));
+// a rollback names an image otherwise if its tag has moved, which alone is no
 			// change
 			Map<String, String> asNamed = (request.rollbackTo() == null
 					|| images.entrySet().containsAll(request.images().pinned().entrySet())) ? Map.of()
@@ -194,7 +196,7 @@ public final class DraftChecker {
 		return variables;
 	}
 
-	UnaryOperator<String> concealer(ProjectId project) {
+	public UnaryOperator<String> concealer(ProjectId project) {
 		return this.secrets.concealer(project.owner(), project.name());
 	}
 
@@ -212,6 +214,25 @@ public final class DraftChecker {
 			throws IOException, InterruptedException {
 		try (Workspace workspace = new Workspace()) {
 			return loader(workspace, project, layout, context).load(texts, Set.of(), List.of());
+		}
+	}
+
+	/** Loads the model of one service, whatever its profile is. */
+	public ComposeModel readService(ProjectId project, ProjectLayout layout, Map<String, String> texts, String service,
+			RequestContext context) throws IOException, InterruptedException {
+		try (Workspace workspace = new Workspace()) {
+			ModelLoader loader = loader(workspace, project, layout, context);
+			ComposeModel all = loader.load(texts, Set.of(), this.files.mounted(project));
+			if (loader.unusable().containsKey(service)) {
+				throw BadRequests.badRequest("The service " + service + " cannot be run: " + loader.unusable().get(service));
+			}
+			Set<String> names = new TreeSet<>(all.services().keySet());
+			names.addAll(all.tasks().keySet());
+			if (!names.contains(service)) {
+				throw new EngineException(ErrorCode.NOT_FOUND, null, "The deployed version of " + project.name()
+						+ " has no service " + BadRequests.shown(service) + ": deploy it, or name one of " + String.join(", ", names));
+			}
+			return all.tasks().getOrDefault(service, all).only(service);
 		}
 	}
 

@@ -117,6 +117,13 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 		return images;
 	}
 
+	/** Describes the image that a name means now, for a service without a container. */
+	public Optional<Deploy.Image> describe(String name, String exactName, boolean keeps, RequestContext context) {
+		return Optional.of(find(exactName, context))
+			.filter((image) -> !image.isMissing())
+			.map((image) -> new Deploy.Image(name, image.id(), references(name, image.id(), keeps, context)));
+	}
+
 	private List<String> references(String name, String id, boolean keeps, RequestContext context) {
 		try {
 			if (keeps && isLocal(name, context)) {
@@ -202,8 +209,12 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 	 */
 	public Map<String, String> pin(Deploy deploy, RequestContext context) {
 		Map<String, String> pinned = new TreeMap<>();
-		deploy.images().forEach((service, image) -> {
-			String reference = Stream.of(List.of(image.name()), image.references(), List.of(image.id()))
+		deploy.images().forEach((service, image) -> pinned.put(service, pin(deploy, image, context)));
+		return pinned;
+	}
+
+	public String pin(Deploy deploy, Deploy.Image image, RequestContext context) {
+		return  Stream.of(List.of(image.name()), image.references(), List.of(image.id()))
 				.flatMap(List::stream)
 				.filter((name) -> find(name, context).id().equals(image.id()))
 				.findFirst()
@@ -211,9 +222,7 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 				.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, null,
 						"No host has the image " + image.name() + " of deploy " + deploy.number()
 								+ " any more, and it came from no registry: build that version again, and deploy it"));
-			pinned.put(service, reference);
-		});
-		return pinned;
+			
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,7 +41,6 @@ import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
-import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -101,7 +101,7 @@ public final class ProjectContainers {
 	 * Finds the replica that has the deployed version of a service. During a deploy, that
 	 * is the oldest one that runs.
 	 */
-	public ContainerSummary findDeployed(ProjectId project, String service, RequestContext context) {
+	public Optional<ContainerSummary> findDeployed(ProjectId project, String service, RequestContext context) {
 		Map<String, List<ContainerSummary>> all = list(project, context);
 		// an administrator also sees the containers of users, who can write any label
 		Map<String, List<ContainerSummary>> byOwner = new TreeMap<>();
@@ -118,11 +118,7 @@ public final class ProjectContainers {
 		return byOwner.getOrDefault(project.owner(), rowsOf(byOwner))
 			.stream()
 			.min(Comparator.comparing((ContainerSummary row) -> !row.status().equals("running"))
-				.thenComparingLong(ContainerSummary::created))
-			.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null,
-					"The project " + project.name() + " has no container of the service " + BadRequests.shown(service)
-							+ " on an available host: deploy it"
-							+ (all.isEmpty() ? "" : ", or name one of " + String.join(", ", all.keySet()))));
+				.thenComparingLong(ContainerSummary::created));
 	}
 
 	/**

@@ -39,20 +39,21 @@ import tools.jackson.databind.JsonNode;
  * host
  * @param journal what is left to finish or to roll back, or {@code null}
  * @param report older nodes write none
+ * @param tasks the services to which it has given no container
  */
 public record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
 		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping, List<String> waiting,
 		@Nullable Journal journal,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report) implements DurableMap.Value {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tasks) implements DurableMap.Value {
 
 	/**
-	 * Accepts the records of older nodes, which lack {@code overlapping} and
-	 * {@code waiting}.
+	 * Accepts the records of older nodes, which lack the later components.
 	 */
 	public Deploy {
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
 		waiting = Objects.requireNonNullElse(waiting, List.of());
+tasks = Objects.requireNonNullElse(tasks, List.of());
 	}
 
 	/** Returns a deploy that has just started. */
@@ -83,6 +84,10 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 			next.waiting = waiting;
 			next.versions = versions;
 		});
+	}
+
+	public Deploy withTasks(List<String> tasks) {
+		return copy((next) -> next.tasks = tasks);
 	}
 
 	public Deploy with(@Nullable Journal journal) {
@@ -155,6 +160,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		next.waiting = this.waiting;
 		next.journal = this.journal;
 		next.report = this.report;
+next.tasks = this.tasks;
 		change.accept(next);
 		return next.build(project, this.number, this.began, this.by, this.rollbackTo, this.layout);
 	}
@@ -349,10 +355,12 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 		private @Nullable DeployReport report;
 
+private List<String> tasks = List.of();
+
 		Deploy build(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
 				ProjectLayout layout) {
 			return new Deploy(project, number, this.state, this.changed, began, by, rollbackTo, layout, this.files,
-					this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report);
+					this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report, this.tasks);
 		}
 
 	}

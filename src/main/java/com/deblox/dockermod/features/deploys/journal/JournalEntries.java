@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys.journal;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -94,9 +95,14 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 				.succeeded(last.images(), last.overlapping(), last.waiting(), versions);
 		}
 		boolean keepsImages = run.request().origin() != Origin.OPENED;
+		Map<String, Deploy.Image> used = new TreeMap<>(this.images.describe(run.plan().images(), now, keepsImages, run.context()));
+		// no container keeps the image of a task, so it always needs its second tag
+		run.model().tasks().forEach((name, model) -> this.images
+				.describe(Objects.requireNonNull(run.plan().images().get(name)), model.imageOf(name), true, run.context())
+				.ifPresent((image) -> used.put(name, image)));
 		return running.withReport(running.described().ended(services, replaced))
-			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),
-					findOverlapping(run, now), waiting, versions);
+			.succeeded(used,
+					findOverlapping(run, now), waiting, versions).withTasks(List.copyOf(run.model().tasks().keySet()));
 	}
 
 	/**

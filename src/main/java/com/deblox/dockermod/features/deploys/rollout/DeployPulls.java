@@ -12,18 +12,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.tasks.Concurrently;
@@ -85,8 +90,31 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			.stream()
 			.gather(Gatherers.windowFixed(AT_ONCE))
 			.forEach((some) -> Concurrently.forEach(some,
-					(one) -> notingNew(one.getKey().name(), pulled, () -> pull(run, one.getKey(), one.getValue()))));
+					(one) -> notingNew(one.getKey().name(), pulled, () -> pull(run, one.getKey(), one.getValue(), () -> adviceAfterFailure(run, one.getKey())))));
+		pullTasks(run, found, pulled);
 		return !wanted.isEmpty();
+	}
+
+	/**
+	 * Pulls the images that only services without containers have. The project works
+	 * without them, so a failure is only a warning.
+	 */
+	private void pullTasks(DeployRun run, Function<String, ImageDetails> found, Consumer<Deploy.Image> pulled) {
+		Set<String> done = run.model().allServices().filter((service) -> service.replicas() > 0)
+			.map((service) -> ImageReference.asListed(run.model().imageOf(service.name())))
+			.collect(Collectors.toCollection(HashSet::new));
+		run.model().tasks().forEach((name, model) -> {
+			ComposeService service = model.service(name);
+			Wanted image = new Wanted(model.imageOf(name), model.platformOf(service.json()));
+			try {
+				if (done.add(ImageReference.asListed(image.name())) && isOutdated(run, service, found.apply(image.name()))) {
+					notingNew(image.name(), pulled, () -> pull(run, image, List.of(), () -> ""));
+				}
+			}
+			catch (DaemonError | EngineException ex) {
+				run.progress().print("The image for 'dockermod run " + name + "' is not pulled. " + ex.getMessage());
+			}
+		});
 	}
 
 	private void notingNew(String name, Consumer<Deploy.Image> pulled, Runnable pull) {
@@ -106,17 +134,18 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		return this.copies.watch(new RequestId(journal.id()), run.progress()::print);
 	}
 
-	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
-		JsonNode service = run.model().entry("services", step.service());
-		String policy = service.path("pull_policy").asString(run.request().images().pull());
-		if (!DeployImages.allowsPull(service) || run.request().images().built().contains(step.service())) {
+	private boolean isOutdated(DeployRun run, ComposeService service, ImageDetails image) {
+		String policy = service.json().path("pull_policy").asString(run.request().images().pull());
+		if (!DeployImages.allowsPull(service.json()) || run.request().images().built().contains(service.name())) {
 			return false;
 		}
-		if (image.isMissing()) {
-			return true;
-		}
-		if (!isDue(policy, image, Instant.now()) || step.image().contains("@")
-				|| this.images.isLocal(step.image(), run.context())) {
+		return image.isMissing() || (isDue(policy, image, Instant.now()) && !service.image().contains("@")
+				&& !this.images.isLocal(service.image(), run.context()));
+	}
+
+	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
+		ComposeService service = run.model().service(step.service());
+		if (!isOutdated(run, service, image)) {
 			return false;
 		}
 		if (run.request().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
@@ -142,7 +171,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 				: !List.of("missing", "if_not_present").contains(policy);
 	}
 
-	private void pull(DeployRun run, Wanted image, List<ContainerSummary> replicas) {
+	private void pull(DeployRun run, Wanted image, List<ContainerSummary> replicas, Supplier<String> advice) {
 		List<NodeName> used = replicas.stream().map(ProjectContainers::nodeOf).toList();
 		List<Node> nodes = this.cluster.nodes()
 			.stream()
@@ -164,7 +193,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		for (NodeResponse failure : failures) {
 			if (failures.size() == hosts.size() || used.contains(failure.node())) {
 				throw new DeployFailure(failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage()
-						+ adviceAfterFailure(run, image));
+						+ advice.get());
 			}
 		}
 		if (isPartial(image, hosts)) {

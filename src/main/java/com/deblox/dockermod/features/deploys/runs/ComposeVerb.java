@@ -29,8 +29,11 @@ public enum ComposeVerb {
 	/** Follows the output of the last run. */
 	PROGRESS("progress"),
 
-	/** Creates a one-off container beside a replica. */
+	/** Creates a one-off container beside a replica, or takes over that of a task. */
 	ONE_OFF("run"),
+
+	/** Creates the one-off container of a service that has no replica. */
+	TASK("task"), PREVIEW_TASK("preview-task"),
 
 	/** Reads the hooks of the services. */
 	HOOKS("hooks");

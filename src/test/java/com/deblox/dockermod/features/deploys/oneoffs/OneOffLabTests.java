@@ -1,10 +1,11 @@
-package com.deblox.dockermod.features.deploys.containers;
+package com.deblox.dockermod.features.deploys.oneoffs;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Docker;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * {@code dockermod run} has all that a deploy gave, and plain compose takes none of it.
@@ -113,6 +115,86 @@ class OneOffLabTests extends LabTests {
 		}
 		awaitRemoval();
 		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/data/row")).isEqualTo("input");
+	}
+
+	private List<String> statesOf(List<String> names) {
+return this.client.send("GET", "/cluster/projects/shop/runs").json().path("runs").valueStream().filter((run) -> names.contains(run.path("name").asString())).map((run) -> run.path("state").asString()).toList();
+	}
+
+	private void deployTask(String version) throws IOException {
+		shop().write("task/Dockerfile", "FROM busybox\nENV BUILT=" + version + "\n");
+		shop().write("task.env", "OWN=env");
+		shop().write("task.conf", version);
+		deploy("node2", """
+				  report:
+				    build: task
+				    profiles: [tasks]
+				    depends_on: [web]
+				    env_file: task.env
+				    environment: {WORD: '${WORD}'}
+				    volumes: ['./task.conf:/task.conf:ro', 'reports:/reports']
+				    configs: [inline]
+				    secrets: [WORD]
+				    command: [sh, -c, 'echo $$BUILT $$OWN $$WORD $$(cat /task.conf /inline /run/secrets/WORD) $$(wget -qO- web)']
+				  debug: {image: busybox, profiles: [debug], env_file: missing.env}
+				configs: {inline: {content: config}}
+				secrets: {WORD: {external: true}}
+				volumes: {reports: }
+				""");
+	}
+
+	@Test
+	void runWithoutAContainerHasTheDeployedVersion() throws IOException {
+		deployTask("one");
+		assertThat(DeployLab.names()).containsExactly("shop-web-1");
+		deployTask("two");
+		Docker attached = shell("$RUN --rm report </dev/null");
+		assertThat(attached.output()).isEqualToIgnoringNewLines("two env sesame twoconfigsesame replica");
+		assertThat(attached.exit()).isZero();
+		assertThat(Dockermod.run(node1, "run", "-p", "shop", "-d", "debug").err()).contains("missing.env");
+		shop().run("rollback", "shop");
+		String name = shop().run("run", "-p", "shop", "-d", "report").strip();
+		await(60).untilAsserted(() -> assertThat(statesOf(List.of(name))).containsExactly("succeeded"));
+		awaitRemoval();
+		assertThat(shop().run("logs", name)).contains("one env sesame oneconfigsesame replica");
+	}
+
+	@Test
+	void runBesideADatabaseCannotWriteItsFilesAndKeepsItsOutput() throws IOException {
+		deploy("node1", """
+				    volumes: ['data:/data', /uploads]
+				    labels: {dockermod.backup: 'postgres:/data'}
+				  tool: {image: busybox, scale: 0, volumes: ['data:/other']}
+				volumes: {data: }
+				""");
+		assertThat(shell("$RUN web sh -c 'touch /uploads/a && touch /data/a' </dev/null").output()).contains("/data/a: Read-only", "--repair");
+		assertThat(shell("$RUN --repair web touch /data/repaired </dev/null").exit()).isZero();
+		Path out = this.folder.resolve("out");
+		Process run = Dockermod.start(node2, out, this.folder.resolve("err"), "run", "-p", "shop", "tool", "sh", "-c",
+				"trap 'exit 0' TERM; touch /other/b; echo private $(cat /proc/1/comm); sleep 1000 & wait");
+		await(60).untilAsserted(() -> assertThat(Files.readString(out) + Files.readString(this.folder.resolve("err"))).contains("private docker-init"));
+		assertThat(DeployLab.docker("exec", "shop-web-1", "ls", "/data")).isEqualTo("repaired");
+		Dockermod logs = Dockermod.run(node1, "logs", "shop");
+		shop().run("projects", "remove", "shop");
+		assertThat(run.onExit()).succeedsWithin(Duration.ofMinutes(1)).extracting(Process::exitValue).isEqualTo(143);
+		assertThat(logs.out()).contains("starting replica").doesNotContain("private");
+		assertThat(logs.status()).as(logs.err()).isZero();
+	}
+
+	@Test
+	@Tag("release-outages")
+	void detachedRunOutlivesItsNode() throws IOException {
+		deploy("node2", "    ports: ['18080:80']\n");
+		List<String> names = Stream.generate(() -> shop().run("run", "-p", "shop", "-d", "web", "sh", "-c",
+				"trap 'exit 0' TERM; until [ -e /end ]; do sleep 0.2; done; echo finished").strip()).limit(2).toList();
+		breaks("kill", "node2");
+		OverlayLab.done(Docker.run(lab.engineSocket("node2"), null, "kill", "-s", "TERM", names.getFirst()));
+		repair();
+		DeployLab.docker("exec", "-d", names.getLast(), "touch", "/end");
+		await(60).untilAsserted(() -> assertThat(statesOf(names)).satisfiesExactly(
+				(last) -> assertThat(last).isEqualTo("succeeded"), (stopped) -> assertThat(stopped).isIn("failed", "unknown")));
+		awaitRemoval();
+		assertThat(shop().run("logs", names.getLast())).contains("finished");
 	}
 
 	@Test

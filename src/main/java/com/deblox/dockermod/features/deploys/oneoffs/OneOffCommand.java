@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.deploys.containers;
+package com.deblox.dockermod.features.deploys.oneoffs;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,9 +15,12 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.server.rest.MessageField;
+import com.deblox.dockermod.server.rest.StrictJson;
 import com.deblox.dockermod.server.web.BadRequests;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,15 +29,18 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param command empty for that of the service
  * @param env further variables, as {@code NAME=value}
+ * @param detach whether it runs without a client
+ * @param repair whether it may write to the files of a database
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record OneOffCommand(String service, List<String> command, List<String> env, @Nullable String entrypoint,
-		@Nullable String user, @Nullable String workdir, boolean tty) {
+		@Nullable String user, @Nullable String workdir, boolean tty, boolean detach, boolean repair) {
 
 	private static final List<MessageField> FIELDS = List.of(MessageField.text("service"),
 			new MessageField("command", false, "an array of texts",
 					(value) -> value.isArray() && value.valueStream().allMatch(JsonNode::isString)),
 			MessageField.texts("env"), new MessageField("entrypoint", false, "a text", JsonNode::isString),
-			MessageField.text("user"), MessageField.text("workdir"), MessageField.flag("tty"));
+			MessageField.text("user"), MessageField.text("workdir"), MessageField.flag("tty"), MessageField.flag("detach"), MessageField.flag("repair"));
 
 	/**
 	 * Any other label could make a node, a proxy or a scheduler treat it as a replica.
@@ -59,11 +65,17 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 		return new OneOffCommand(body.path("service").asString(), DockerFormat.texts(body.path("command")),
 				DockerFormat.texts(body.path("env")), body.path("entrypoint").asString(null),
 				body.path("user").asString(null), body.path("workdir").asString(null),
-				body.path("tty").asBoolean(false));
+				body.path("tty").asBoolean(false), body.path("detach").asBoolean(false), body.path("repair").asBoolean(false));
 	}
 
-	/** A second server on the files of a running one can destroy a database. */
-	public void checkBeside(ContainerSummary replica) {
+	/** An older node refuses the fields that it does not know. */
+	byte[] toBody() {
+		ObjectNode body = JsonMapper.shared().valueToTree(this);
+		return StrictJson.write(body.removeIf((value) -> value.isBoolean() && !value.asBoolean()));
+	}
+
+	/** Also protects the data that the {@link DatabaseGuard} does not know. */
+	void checkBeside(ContainerSummary replica) {
 		if (this.command.isEmpty() && this.entrypoint == null && replica.status().equals("running")
 				&& replica.mounts().anyMatch(MountPoint::isWritable)) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "This would start the program of " + replica.name()
@@ -71,9 +83,11 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 		}
 	}
 
-	/** Turns the spec of a replica into that of the one-off container with a name. */
-	void applyTo(ObjectNode spec, String name) {
-		spec.withObjectProperty("Labels")
+	/** Turns the spec of a service into that of the one-off container with a name.
+ * @param defaults the {@code Config} of its image
+ */
+	void applyTo(ObjectNode spec, String name, JsonNode defaults) {
+spec.withObjectProperty("Labels")
 			.retain(LABELS)
 			.put(Labels.ONE_OFF, "True")
 			.put(Labels.RUN, name)
@@ -83,13 +97,27 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 		new CreateRequest(spec).endpoints()
 			.forEach((endpoint) -> endpoint.asObject().remove(List.of("Aliases", "IPAMConfig", "MacAddress")));
 		spec.withObjectProperty("HostConfig")
-			.put("AutoRemove", true)
+			.put("AutoRemove", !this.detach)
 			.remove(List.of("RestartPolicy", "PortBindings", "PublishAllPorts"));
 		spec.putObject("Healthcheck").putArray("Test").add("NONE");
 		List.of("AttachStdin", "AttachStdout", "AttachStderr", "OpenStdin", "StdinOnce")
-			.forEach((flag) -> spec.put(flag, true));
+			.forEach((flag) -> spec.put(flag, !this.detach));
 		spec.put("Tty", this.tty);
+		ObjectNode settings = spec.withObjectProperty("HostConfig");
+		if (!this.detach) {
+			// a log would show the output to the project's readers and to log collectors
+			settings.putObject("LogConfig").put("Type", "none");
+		}
+		if (!settings.hasNonNull("Init") && (this.entrypoint != null || !hasOwnInit(spec, defaults))) {
+			// process 1 ignores each signal that it does not handle, also Ctrl-C
+			settings.put("Init", true);
+		}
 		writeProgram(spec);
+	}
+
+	/** The init of s6-overlay runs only as process 1, and tini warns. */
+	private static boolean hasOwnInit(JsonNode spec, JsonNode defaults) {
+		return (spec.hasNonNull("Entrypoint") ? spec : defaults).path("Entrypoint").path(0).asString("").matches("/init|(.*/)?tini");
 	}
 
 	private void writeProgram(ObjectNode spec) {

@@ -1,0 +1,52 @@
+package com.deblox.dockermod.features.backups.databases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.deploys.extensions.DatabaseMounts;
+
+/** Tells one-off containers what the backups know about databases. */
+public final class ServerMounts implements DatabaseMounts {
+
+	@Override
+	public Stream<MountPoint> find(ContainerDetails container, ImageDetails image, boolean isCopied) {
+		Optional<Database> labelled = readLabel(container);
+		// SQLite's locks work between containers
+		boolean isSqlite = labelled.filter((database) -> database.kind() == Database.Kind.SQLITE).isPresent();
+		List<String> paths = new ArrayList<>();
+		if (!isSqlite) {
+			labelled.map(Database::paths).ifPresent(paths::addAll);
+			paths.addAll(DatabasePaths.split(container.label(Labels.DUMP_REPLACES)));
+			if (isCopied) {
+				(image.isMissing() ? new CreateRequest(container.config()).volumePaths() : image.volumePaths())
+					.forEach((path) -> paths.add(UnixPaths.clean(path)));
+			}
+		}
+		// the containerd store can have dropped the image, whose settings the container has, too
+		List<MountPoint> found = Stream.concat(
+				DatabasePaths.mountsOfServer(container, image.isMissing() ? new ImageDetails(container.json()) : image),
+				paths.stream().flatMap((path) -> DatabasePaths.mountOf(container, path).stream())).toList();
+		List<String> roots = found.stream().map(MountPoint::destination).toList();
+		return container.mounts().filter((mount) -> DatabasePaths.isStorage(mount) && UnixPaths.isIn(mount.destination(), roots));
+	}
+
+	private static Optional<Database> readLabel(ContainerDetails container) {
+		try {
+			return Optional.of(container.label(Labels.BACKUP).strip()).filter((label) -> !label.isEmpty()).map((label) -> Database.read(label, container));
+		}
+		catch (EngineException ex) {
+			// the backup reports a wrong label
+			return Optional.empty();
+		}
+	}
+
+}

@@ -1,0 +1,190 @@
+package com.deblox.dockermod.features.deploys.oneoffs;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeCalls;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.recreation.ContainerBuilder;
+import com.deblox.dockermod.core.recreation.CopiedFiles;
+import com.deblox.dockermod.core.recreation.CreateRecord;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.modulith.NamedInterface;
+
+/** Sends the request for a one-off container to the nodes that do the work, and takes it there. */
+@NamedInterface("runs")
+public final class OneOffs {
+
+	private static final String LACK = "cannot run this one-off container";
+
+	private final Cluster cluster;
+
+	private final ProjectPlaces places;
+
+	private final ProjectContainers containers;
+
+	private final TaskContainers tasks;
+
+	private final OneOffContainers own;
+
+	private final DatabaseGuard guard;
+
+	private final RunRecords records;
+
+	OneOffs(Cluster cluster, ProjectPlaces places, ProjectContainers containers, TaskContainers tasks, OneOffContainers own, DatabaseGuard guard, RunRecords records) {
+		this.cluster = cluster;
+		this.places = places;
+		this.containers = containers;
+		this.tasks = tasks;
+		this.own = own;
+		this.guard = guard;
+		this.records = records;
+	}
+
+	static String nameFor(ProjectId project, String service) {
+		return String.join("-", project.name(), service, "run", RequestId.random().spanId());
+	}
+
+	/** Finds the replica to copy, or {@code null}, and refuses what cannot run beside it. */
+	public @Nullable ContainerSummary findReplica(ProjectId project, OneOffCommand command, RequestContext context) {
+		ContainerSummary replica = this.containers.findDeployed(project, command.service(), context).orElse(null);
+		if (replica != null) {
+			command.checkBeside(replica);
+			Node host = this.cluster.node(ProjectContainers.nodeOf(replica).value());
+			if (host.lacks(Capability.TASKS) && (command.detach() || command.repair() || this.guard.hasDatabase(replica, context))) {
+				throw NodeCalls.older(host.name(), command.detach() ? "cannot detach" : "cannot protect the data of " + replica.name() + " from a one-off container");
+			}
+		}
+		return replica;
+	}
+
+	/** Checks that a service can be run, and names the source of its settings. */
+	public Map<String, String> preview(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica, RequestContext context) {
+		if (replica != null) {
+			return Map.of("replica", replica.name(), "dockerInstance", ProjectContainers.nodeOf(replica).value());
+		}
+		NodeName runner = runnerOf(project, context);
+		send(runner, ComposeVerb.PREVIEW_TASK.path(), project, command, context).close();
+		return Map.of("dockerInstance", runner.value());
+	}
+
+	/** Creates the container, and returns the lines of {@link OneOffContainers#open}. */
+	public EngineResponse open(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica, RequestContext context) {
+		Function<String, EngineResponse> create = (name) -> (replica == null) ? openTask(project, name, command, context)
+				: send(ProjectContainers.nodeOf(replica), ComposeVerb.ONE_OFF.path().with("name", name).with("replica", replica.id()), project, command, context);
+		if (!command.detach()) {
+			return create.apply(nameFor(project, command.service()));
+		}
+		// a wrong name must leave no record
+		preview(project, command, replica, context);
+		return this.records.start(project, command.service(), new RunRecord.Cause(context.caller().name()), this.cluster.self(), create);
+	}
+
+	private EngineResponse openTask(ProjectId project, String name, OneOffCommand command, RequestContext context) {
+		TaskContainers.Created created = JsonMapper.shared().readValue(
+				send(runnerOf(project, context), ComposeVerb.TASK.path().with("name", name), project, command, context).takeBody(), TaskContainers.Created.class);
+		Node host = this.cluster.node(created.dockerInstance());
+		if (host.lacks(Capability.TASKS)) {
+			this.containers.client(context).removeWithVolumes(created.id());
+			throw NodeCalls.older(host.name(), LACK);
+		}
+		DockerPath path = ComposeVerb.ONE_OFF.path().with("name", name);
+		for (String folder : created.readOnly()) {
+			path = path.with("readOnly", folder);
+		}
+		return send(host.name(), path, project, command, context);
+	}
+
+	private NodeName runnerOf(ProjectId project, RequestContext context) {
+		Node runner = this.cluster.node(this.places.runnerOf(project, context.caller()).value());
+		runner.require(Capability.TASKS, "cannot run a service that has no container");
+		return runner.name();
+	}
+
+	private EngineResponse send(NodeName node, DockerPath path, ProjectId project, OneOffCommand command, RequestContext context) {
+		// the create of a task can include a copy of its image
+		Duration silence = path.segments().equals(ComposeVerb.TASK.path().segments()) ? ComposeCalls.LIMIT : Duration.ofMinutes(3);
+		return NodeCalls.send(this.cluster, node,
+				EngineRequest.of("POST", path.with("project", project.name()).with("home", project.node()), context, Deadline.whileActive(silence))
+					.withStreaming(StreamOptions.ANSWER).withBody(command.toBody()), LACK);
+	}
+
+	/** Lists the detached runs of a project, the newest first. */
+	public List<ShownRun> list(ProjectId project) {
+		return this.records.of(project).stream().map((run) -> ShownRun.of(run, this.places.isUp(new NodeName(run.node())))).toList();
+	}
+
+	/** Answers a request of {@link #send}. An older node sends no name. */
+	public EngineResponse answer(ComposeVerb verb, ProjectId project, EngineRequest request) throws IOException, InterruptedException {
+		NodeName self = this.cluster.self();
+		OneOffCommand command = OneOffCommand.of(DockerFormat.readLeniently(request.body()));
+		String name = Objects.requireNonNullElse(request.path().parameter("name"), nameFor(project, command.service()));
+		try {
+			return switch (verb) {
+				case PREVIEW_TASK -> EngineResponse.json(self, this.tasks.read(project, command.service(), request.context()).images());
+				case TASK -> EngineResponse.json(self, this.tasks.create(project, name, command, request.context()));
+				default -> takeOver(project, name, command, request);
+			};
+		}
+		catch (DaemonError ex) {
+			throw new EngineException((ex.status() == ErrorCode.FORBIDDEN.status()) ? ErrorCode.FORBIDDEN : ErrorCode.CONFLICT, self,
+					self + " cannot run the one-off container: " + ex.getMessage(), ex);
+		}
+	}
+
+	private EngineResponse takeOver(ProjectId project, String name, OneOffCommand command, EngineRequest request) {
+		RunRecord run = !command.detach() ? null : this.records.find(project, name).filter((one) -> one.state() == RunRecord.State.STARTING)
+			.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, this.cluster.self(), this.cluster.self() + " has no record of this run: try again"));
+		String replica = request.path().parameter("replica");
+		return this.own.open(name, run, (client) -> (replica != null) ? copy(client.inspect(replica), project, name, command, client)
+				: new TaskContainers.Created(client.inspect(name).id(), this.cluster.self().value(), request.path().values("readOnly")), request.context());
+	}
+
+	private TaskContainers.Created copy(ContainerDetails replica, ProjectId project, String name, OneOffCommand command, EngineClient client) {
+		ContainerBuilder builder = new ContainerBuilder(client);
+		CreateRecord record = builder.describe(replica);
+		CopiedFiles files = builder.files(replica, record, (doubt) -> {
+			// a file too many does no harm to a container that is removed again
+		});
+		ObjectNode spec = record.spec().put("Image", builder.referenceToImage(replica, record.image()));
+		command.applyTo(spec, name, replica.config());
+		List<String> readOnly = this.guard.protect(spec, project, command, client.context());
+		spec.withObjectProperty("Labels").put(RequestId.LABEL, client.context().id().value());
+		if (!client.context().caller().isAdmin()) {
+			builder.removeDefaults(spec.withObjectProperty("HostConfig"));
+		}
+		String id = builder.create(name, record);
+		builder.copyFiles(files, replica, id);
+		return new TaskContainers.Created(id, this.cluster.self().value(), readOnly);
+	}
+
+}

@@ -1,0 +1,84 @@
+package com.deblox.dockermod.features.deploys.oneoffs;
+
+import java.util.Locale;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.modulith.NamedInterface;
+
+/**
+ * A detached run of a service. Its JSON is the format between nodes and on their disks.
+ * It has no command, which can hold secrets. Times are milliseconds since 1970.
+ *
+ * @param name the name of its container
+ * @param number counts the runs of the service, whatever the clocks say
+ * @param node the node that starts it, and then the host of its container
+ * @param containerId empty until it starts
+ * @param result {@code null} until it has ended
+ */
+@NamedInterface("runs")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RunRecord(ProjectId project, String service, String name, long number, Cause cause, long started, String node,
+		String containerId, @Nullable Result result, long changed) implements DurableMap.Value {
+
+	static String prefixOf(ProjectId project) {
+		return project.owner() + "/" + project.name() + "/";
+	}
+
+	@Override
+	public String key() {
+		return prefixOf(this.project) + this.name;
+	}
+
+	public State state() {
+		return (this.result != null) ? this.result.state() : this.containerId.isEmpty() ? State.STARTING : State.RUNNING;
+	}
+
+	/** A change outranks only the record that it has seen. */
+	RunRecord in(NodeName host, String containerId) {
+		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, host.value(), containerId, null, this.changed + 2);
+	}
+
+	RunRecord ended(Result result) {
+		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, this.node, this.containerId, result, this.changed + 1);
+	}
+
+	/** How far a run is, or how it has ended. */
+	public enum State {
+
+		STARTING, RUNNING, SUCCEEDED, FAILED,
+
+		/** It may have been stopped before its work was done. */
+		UNKNOWN,
+
+		/** Its project was removed. No client sees it. */
+		FORGOTTEN;
+
+		public String word() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+	/**
+	 * Who has asked for a run.
+	 *
+	 * @param by the name of the user
+	 */
+	public record Cause(String by) {
+	}
+
+	/**
+	 * The end of a run.
+	 *
+	 * @param reason why it is no success, as a clause
+	 */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record Result(State state, long time, @Nullable Integer exitCode, String reason) {
+	}
+
+}

@@ -1,0 +1,145 @@
+package com.deblox.dockermod.features.deploys.oneoffs;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.modulith.NamedInterface;
+
+/**
+ * Stores the last detached runs of each service on all nodes. Each node drops the older
+ * ones by the same rule, so they leave no deletions behind. Thread-safe.
+ */
+@NamedInterface("runs")
+public final class RunRecords implements ProjectRecords {
+
+	private static final int KEPT = 10;
+
+	private static final int MOST_OF_USER = 1000;
+
+	private static final int LONGEST_REASON = 1000;
+
+	/** A node that returns within this time does not bring forgotten runs back. */
+	private static final Duration DELETION_KEPT = Duration.ofDays(30);
+
+	private final DurableMap<RunRecord> map;
+
+	private final Predicate<ProjectId> isDeployed;
+
+	private final Clock clock;
+
+	/** The names of the runs that this node is starting. */
+	private final Set<String> starting = ConcurrentHashMap.newKeySet();
+
+	RunRecords(DurableMap<RunRecord> map, Predicate<ProjectId> isDeployed, Clock clock) {
+		this.map = map;
+		this.isDeployed = isDeployed;
+		this.clock = clock;
+		map.expire(this::isExpired);
+	}
+
+	private boolean isExpired(RunRecord run) {
+		RunRecord.Result result = run.result();
+		if (result == null) {
+			return false;
+		}
+		if (result.state() == RunRecord.State.FORGOTTEN) {
+			return result.time() < this.clock.millis() - DELETION_KEPT.toMillis();
+		}
+		List<RunRecord> newer = of(run.project(), run.service()).stream().takeWhile((other) -> other.number() > run.number()).toList();
+		return newer.size() >= KEPT;
+	}
+
+	private Collection<RunRecord> below(String prefix) {
+		return this.map.copy().all().subMap(prefix, prefix + Character.MAX_VALUE).values();
+	}
+
+	/** Returns the runs of a project, also those at its former homes, the newest first. */
+	public List<RunRecord> of(ProjectId project) {
+		return below(RunRecord.prefixOf(project)).stream()
+			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN && (run.project().equals(project) || !this.isDeployed.test(run.project())
+					|| !this.isDeployed.test(project)))
+			.sorted(Comparator.comparingLong(RunRecord::started).reversed())
+			.toList();
+	}
+
+	public List<RunRecord> of(ProjectId project, String service) {
+		return of(project).stream().filter((run) -> run.service().equals(service))
+			.sorted(Comparator.comparingLong(RunRecord::number).reversed()).toList();
+	}
+
+	Optional<RunRecord> find(ProjectId project, String name) {
+		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project) + name));
+	}
+
+	/** Returns the runs of a node that have not ended, but for those that it is starting. */
+	List<RunRecord> openOn(NodeName node) {
+		return this.map.copy().all().values().stream()
+			.filter((run) -> run.result() == null && run.node().equals(node.value())
+					&& !(run.containerId().isEmpty() && this.starting.contains(run.name())))
+			.toList();
+	}
+
+	/**
+	 * Records a run, and then starts it. After a crash in between, it counts as failed.
+	 * @param start gets the name for the container
+	 */
+	<T> T start(ProjectId project, String service, RunRecord.Cause cause, NodeName self, Function<String, T> start) {
+		if (!project.owner().isEmpty() && below(project.owner() + "/").stream().filter((run) -> run.state() != RunRecord.State.FORGOTTEN).count() >= MOST_OF_USER) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps " + MOST_OF_USER + " runs for one user: remove a project wholly that you no longer need");
+		}
+		RunRecord run = next(project, service, cause, self);
+		this.starting.add(run.name());
+		try {
+			if (!this.map.put(run) && this.map.isStored()) {
+				throw new EngineException(ErrorCode.INTERNAL, self, "The run needs a record, and " + self + " " + this.map.failure());
+			}
+			return start.apply(run.name());
+		}
+		catch (RuntimeException ex) {
+			// if its host has started it all the same, the record of that one wins
+			end(run, RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage());
+			throw ex;
+		}
+		finally {
+			this.starting.remove(run.name());
+		}
+	}
+
+	private RunRecord next(ProjectId project, String service, RunRecord.Cause cause, NodeName self) {
+		long number = 1 + of(project, service).stream().mapToLong(RunRecord::number).max().orElse(0);
+		long now = this.clock.millis();
+		return new RunRecord(project, service, OneOffs.nameFor(project, service), number, cause, now, self.value(), "", null, now);
+	}
+
+	void put(RunRecord run) {
+		this.map.put(run);
+	}
+
+	void end(RunRecord run, RunRecord.State state, @Nullable Integer exitCode, String reason) {
+		put(run.ended(new RunRecord.Result(state, this.clock.millis(), exitCode, reason.substring(0, Math.min(reason.length(), LONGEST_REASON)))));
+	}
+
+	@Override
+public void purge(ProjectId project) {
+		RunRecord.Result forgotten = new RunRecord.Result(RunRecord.State.FORGOTTEN, this.clock.millis(), null, "");
+		// twice, to outrank the end that a host may be writing
+		List.copyOf(below(RunRecord.prefixOf(project))).forEach((run) -> put(run.ended(forgotten).ended(forgotten)));
+	}
+
+}
