@@ -38,6 +38,7 @@
   import ProjectState from './ProjectState.svelte';
   import RemoveDialog from './RemoveDialog.svelte';
   import { failureOf } from './run';
+  import Runs from './Runs.svelte';
   import ScaleDialog from './ScaleDialog.svelte';
   import Secrets from './Secrets.svelte';
   import Services from './Services.svelte';
@@ -171,6 +172,7 @@
         {/each}
       </Empty>
     {/if}
+    {#if found && mayDeploy}<Runs {project} />{/if}
     {#if found}<Facts project={found} onopen={(which) => (dialog = which)} />{/if}
   {/if}
 </div>

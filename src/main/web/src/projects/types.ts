@@ -74,3 +74,22 @@ export interface Purge {
   digest: string;
   items: { kind: string; name: string; node: string; stays?: string }[];
 }
+
+export interface Schedule {
+  service: string;
+  schedule: string;
+  timezone: string;
+  /** Missing while the project is stopped. */
+  next?: string;
+}
+
+export interface DetachedRun {
+  service: string;
+  name: string;
+  by: string;
+  state: string;
+  started: string;
+  ended?: string;
+  reason?: string;
+  containerId?: string;
+}

@@ -42,8 +42,8 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 
 	/** Everything that a node stores in the folder of its host. */
 	private static final List<String> STATE = List.of("members", "revoked-tokens", "neighbours", "image-tags",
-			"compose-projects", "compose-deploys", "compose-runs", "holds", "snapshots", "compose-secrets", "restarts", "leftovers",
-			"leases", "audit", "compose", "containers", "failed-updates", "host", "newest-container",
+			"compose-projects", "compose-deploys", "compose-runs", "holds", "snapshots", "compose-secrets", "restarts",
+			"leftovers", "leases", "audit", "compose", "containers", "failed-updates", "host", "newest-container",
 			"cloned-containers", "other-hosts", "registry-logins", "ingress", "backups", "kept-logs");
 
 	/** The first releases do not work on the usual kinds of these hosts. */

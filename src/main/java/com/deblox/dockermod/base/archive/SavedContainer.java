@@ -12,7 +12,8 @@ import com.deblox.dockermod.base.labels.Labels;
  *
  * @param service its compose service, or an empty string for a standalone container or a
  * one-off command
- * @param number its number among the replicas of the service. An entry with a service and no number only names the image of a service that had no container
+ * @param number its number among the replicas of the service. An entry with a service and
+ * no number only names the image of a service that had no container
  * @param image the name of its image
  * @param digests the names by which registries have exactly this image
  * @param anonymousVolumes the names of its anonymous volumes, by their paths

@@ -15,6 +15,9 @@ import tools.jackson.databind.JsonNode;
  */
 public record ComposeService(String name, JsonNode json) {
 
+	/** The label with the times at which a service runs. */
+	public static final String SCHEDULE = "dockermod.schedule";
+
 	/** Returns the services of a model, sorted by their names. */
 	public static Stream<ComposeService> allOf(JsonNode model) {
 		return model.path("services")
@@ -36,9 +39,13 @@ public record ComposeService(String name, JsonNode json) {
 		return ComposeText.of(this.json.path("image"));
 	}
 
+	public boolean isScheduled() {
+		return this.json.path("labels").has(SCHEDULE);
+	}
+
 	public long replicas() {
-		return Math.clamp(this.json.path("scale").asLong(this.json.at("/deploy/replicas").asLong(1)), 0,
-				Integer.MAX_VALUE);
+		return isScheduled() ? 0 : Math
+			.clamp(this.json.path("scale").asLong(this.json.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
 	}
 
 	/** Returns the entries of its {@code volumes}, without configs and secrets. */

@@ -37,7 +37,11 @@ public record InactiveServices(Map<String, ObjectNode> models, Map<String, Strin
 		JsonNode all = compose.config(null, (error) -> {
 		});
 		if (all != null) {
-			all.path("services").propertyNames().stream().filter(isInactive).forEach((name) -> found.models.put(name, only(name, all)));
+			all.path("services")
+				.propertyNames()
+				.stream()
+				.filter(isInactive)
+				.forEach((name) -> found.models.put(name, only(name, all)));
 			return found;
 		}
 		for (String name : compose.services().stream().filter(isInactive).sorted().toList()) {
@@ -53,6 +57,22 @@ public record InactiveServices(Map<String, ObjectNode> models, Map<String, Strin
 		return found;
 	}
 
+	/**
+	 * Adds those with a schedule to the model of the active profiles, and returns the
+	 * rest. Their profile only keeps a plain {@code docker compose up} from starting
+	 * them.
+	 */
+	public InactiveServices moveScheduledTo(JsonNode active) {
+		Map<String, ObjectNode> rest = new TreeMap<>(this.models);
+		this.models.forEach((name, model) -> {
+			if (ComposeService.allOf(model).anyMatch(ComposeService::isScheduled)) {
+				model.forEachEntry((section, entries) -> active.withObjectProperty(section).setAll(entries.asObject()));
+				rest.remove(name);
+			}
+		});
+		return new InactiveServices(rest, this.errors);
+	}
+
 	/** Returns a copy of a model with one service, and with what that uses. */
 	public static ObjectNode only(String name, JsonNode model) {
 		ObjectNode part = JsonNodeFactory.instance.objectNode();
@@ -60,7 +80,8 @@ public record InactiveServices(Map<String, ObjectNode> models, Map<String, Strin
 		part.putObject("services").set(name, service.deepCopy());
 		for (String section : List.of("networks", "volumes", "configs", "secrets")) {
 			Stream.of(service.path(section), service.path("build").path(section))
-				.flatMap((uses) -> uses.isObject() ? uses.propertyNames().stream() : uses.findValuesAsString("source").stream())
+				.flatMap((uses) -> uses.isObject() ? uses.propertyNames().stream()
+						: uses.findValuesAsString("source").stream())
 				.filter(model.path(section)::has)
 				.forEach((key) -> part.withObjectProperty(section).set(key, model.path(section).path(key).deepCopy()));
 		}

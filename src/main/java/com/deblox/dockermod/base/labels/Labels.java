@@ -1,5 +1,7 @@
 package com.deblox.dockermod.base.labels;
 
+import com.deblox.dockermod.base.formats.ComposeService;
+
 /**
  * The labels of containers, volumes and networks by which the nodes find what belongs
  * together. The objects keep them, so these names cannot change.
@@ -80,6 +82,15 @@ public final class Labels {
 	 * it means nothing in an image.
 	 */
 	public static final String RUN = "dockermod.run";
+
+	/** The times at which a service runs, as in cron. No deploy starts it. */
+	public static final String SCHEDULE = ComposeService.SCHEDULE;
+
+	/** The time zone of that schedule. */
+	public static final String SCHEDULE_ZONE = "dockermod.schedule.timezone";
+
+	/** The time after which a scheduled run is stopped. */
+	public static final String SCHEDULE_TIMEOUT = "dockermod.schedule.timeout";
 
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.cli.containers;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,6 +35,8 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 record ProjectFacts(Invocation command, String name, String owner, Consumer<String> missing) {
 
 	private static final int MOST_PROBLEMS = 1000;
+
+	private static final int RUNS_OF_SERVICE = 3;
 
 	/** Returns an entry for each home of the project, if the user can deploy it. */
 	List<JsonNode> findListed(@Nullable String home) {
@@ -77,6 +81,25 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 	private String outcome(JsonNode attempt, String success) {
 		return (attempt.hasNonNull(success) ? ago(attempt.path(success)) : "none") + (attempt.hasNonNull("failed")
 				? ". The last one failed " + ago(attempt.path("failed")) + ": " + text(attempt, "error") : "");
+	}
+
+	/** Prints the schedules, the runs that go on, and the last ones of each service. */
+	void printRuns(JsonNode listed) {
+		JsonNode answer = read(
+				DockerPath.of("cluster", "projects", this.name, "runs").with("node", text(listed, "dockerInstance")));
+		print(answer.path("schedules")
+			.valueStream()
+			.map((one) -> List.of(text(one, "service"), text(one, "schedule"), text(one, "timezone"),
+					one.has("next") ? text(one, "next") : "none while the project is stopped")),
+				"JOB", "SCHEDULE", "TIME ZONE", "NEXT RUN");
+		Map<String, Integer> ended = new HashMap<>();
+		print(answer.path("runs")
+			.valueStream()
+			.filter((run) -> !run.has("ended") || ended.merge(text(run, "service"), 1, Integer::sum) <= RUNS_OF_SERVICE)
+			.map((run) -> List.of(text(run, run.has("containerId") ? "name" : "service"), ago(run.path("started")),
+					TextFormat.person(run.path("by")),
+					text(run, "state") + text(run, "reason").replaceFirst(".+", ": $0"))),
+				"RUN", "STARTED", "BY", "RESULT");
 	}
 
 	void printDomains() {

@@ -23,7 +23,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /** {@code dockermod status}: shows a project on one screen. */
 @Command(name = "status",
-		description = "Shows a project on one screen: its deploy, backup, containers, domains, volumes, secrets and problems.",
+		description = "Shows a project on one screen: its deploy, backup, containers, jobs, domains, volumes, secrets and problems.",
 		exitCodeList = { "0:success, also if the project has problems",
 				"1:there is no such project, or the node refused the command", "2:wrong usage", "3:no node answered",
 				"4:a part is missing: standard error names it" },
@@ -69,6 +69,7 @@ public final class StatusCommand implements Callable<Integer> {
 		ReplicaTable replicas = new ReplicaTable(containers, index.path("nodes"));
 		replicas.measure(this.parent.node());
 		replicas.print(this.parent.environment().clock().instant(), this.parent.out());
+		listed.forEach(facts::printRuns);
 		facts.printDomains();
 		facts.printVolumes();
 		if (!listed.isEmpty()) {

@@ -59,7 +59,7 @@ final class ComposeSources {
 
 	private final Set<String> services = new TreeSet<>();
 
-private final Set<List<Object>> visited = new HashSet<>();
+	private final Set<List<Object>> visited = new HashSet<>();
 
 	ComposeSources(LocalProject project) {
 		this.project = project;
@@ -93,7 +93,7 @@ private final Set<List<Object>> visited = new HashSet<>();
 	private void readProject(Path file, Scope scope) {
 		for (Node document : documents(file)) {
 			items(get(document, "include")).forEach((include) -> readInclude(include, scope));
-this.services.addAll(entries(get(document, "services")).keySet());
+			this.services.addAll(entries(get(document, "services")).keySet());
 			entries(get(document, "services")).forEach((name, service) -> readService(service, document, scope,
 					this.project.model().path("services").has(name)));
 			Stream.of("configs", "secrets")

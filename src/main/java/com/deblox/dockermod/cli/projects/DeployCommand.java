@@ -16,6 +16,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandException;
@@ -104,7 +105,8 @@ public final class DeployCommand implements Callable<Integer> {
 		LocalTasks tasks = LocalTasks.read(project);
 		DeployFiles files = new DeployFiles(project);
 		files.addTasks(tasks);
-		List<String> built = this.noBuild ? List.of() : Stream.concat(project.servicesWithBuild().stream(), tasks.withBuild().stream()).toList();
+		List<String> built = this.noBuild ? List.of()
+				: Stream.concat(project.servicesWithBuild().stream(), tasks.withBuild().stream()).toList();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		files.addTo(request);
 		// an older node refuses unknown fields, but not unknown options
@@ -188,6 +190,7 @@ public final class DeployCommand implements Callable<Integer> {
 		JsonNode preview = preview(run, request, files, snapshots.problems());
 		String home = text(preview, "dockerInstance");
 		checkBuilt(project, built, preview);
+		checkScheduled(project, preview);
 		LinePrinter out = this.parent.out();
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		if (isSameFolder && !files.trees().isEmpty()) {
@@ -271,12 +274,27 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 	}
 
+	private static void checkScheduled(LocalProject project, JsonNode preview) {
+		ComposeService.allOf(project.model()).filter(ComposeService::isScheduled).forEach((service) -> {
+			if (preview.path("services")
+				.valueStream()
+				.noneMatch((step) -> text(step, "service").equals(service.name())
+						&& step.path("containers").asInt(1) == 0)) {
+				throw new CommandException(ExitStatus.FAILED,
+						text(preview, "dockerInstance")
+								+ " has an older version of DockerMod, which ignores the schedule of " + service.name()
+								+ ": upgrade it first");
+			}
+		});
+	}
+
 	/** A variable that only the host has can give a built image another name there. */
 	private static void checkBuilt(LocalProject project, List<String> built, JsonNode preview) {
 		for (JsonNode step : preview.path("services")) {
 			String service = text(step, "service");
 			String own = project.model().path("services").path(service).path("image").asString("");
-			if (built.contains(service) && project.model().path("services").has(service) && !own.equals(text(step, "image"))) {
+			if (built.contains(service) && project.model().path("services").has(service)
+					&& !own.equals(text(step, "image"))) {
 				throw new CommandException(ExitStatus.FAILED,
 						"The service " + service + " would be built as '" + own + "', and run '" + text(step, "image")
 								+ "', because of settings that only " + text(preview, "dockerInstance")

@@ -82,9 +82,9 @@ final class DeployFiles {
 	private final Map<String, String> inodes = new TreeMap<>();
 
 	/** A line for each path that a service of another profile will lack. */
-private final List<String> lackedByTasks = new ArrayList<>();
+	private final List<String> lackedByTasks = new ArrayList<>();
 
-private final JsonNode proxies;
+	private final JsonNode proxies;
 
 	DeployFiles(LocalProject project) {
 		this.project = project;
@@ -95,8 +95,8 @@ private final JsonNode proxies;
 			.stream()
 			.filter(project::contains)
 			.forEach((file) -> addSource(file, project.nameOf(file), false));
-addSources(new ComposeSources(project));
-this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : environment.variable(name));
+		addSources(new ComposeSources(project));
+		this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : environment.variable(name));
 		Map<Path, Boolean> mounts = ProjectMounts.of(project);
 		mounts.entrySet()
 			.stream()
@@ -116,7 +116,8 @@ this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : envi
 	private void addSources(ComposeSources sources) {
 		this.variables.putAll(sources.variables());
 		this.variables.keySet().removeAll(this.project.ofHost());
-		sources.files().forEach((file, isRelative) -> addSource(file,
+		sources.files()
+			.forEach((file, isRelative) -> addSource(file,
 					(isRelative || this.project.contains(file)) ? this.project.nameOf(file) : file.toString(), true));
 	}
 
@@ -124,11 +125,16 @@ this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : envi
 	 * Adds the small texts that the services of other profiles read. The node does not
 	 * know what those write, so no such path may be sent.
 	 */
-void addTasks(LocalTasks tasks) {
+	void addTasks(LocalTasks tasks) {
 		Set<Path> written = new HashSet<>(this.writable);
-		tasks.each().values().forEach((task) -> ProjectMounts.inFolder(task).entrySet().stream()
-			.filter(Map.Entry::getValue).forEach((mount) -> written.add(real(mount.getKey()))));
-		
+		tasks.each()
+			.values()
+			.forEach((task) -> ProjectMounts.inFolder(task)
+				.entrySet()
+				.stream()
+				.filter(Map.Entry::getValue)
+				.forEach((mount) -> written.add(real(mount.getKey()))));
+
 		tasks.each().forEach((name, task) -> {
 			Set<String> before = Set.copyOf(this.texts.keySet());
 			try {
@@ -139,15 +145,17 @@ void addTasks(LocalTasks tasks) {
 				this.lackedByTasks.add("'dockermod run " + name + "' will fail: " + ex.getMessage());
 			}
 			for (Path path : ProjectMounts.inFolder(task).keySet()) {
-				boolean isData = written.stream().anyMatch((data) -> real(path).startsWith(data) || data.startsWith(real(path)));
+				boolean isData = written.stream()
+					.anyMatch((data) -> real(path).startsWith(data) || data.startsWith(real(path)));
 				boolean isSent = this.trees.contains(path) || this.modes.has(this.project.nameOf(path));
-				if (!isSent && Files.exists(path) && hasFiles(path) && (isData ? !Files.isDirectory(path) : !addTexts(path))) {
+				if (!isSent && Files.exists(path) && hasFiles(path)
+						&& (isData ? !Files.isDirectory(path) : !addTexts(path))) {
 					this.lackedByTasks.add(this.project.nameOf(path) + " is not sent for 'dockermod run " + name
 							+ "', because it is writable or no small text: give the service 'scale: 0' in place of its profile.");
 				}
 			}
 		});
-		
+
 	}
 
 	private void addSource(Path file, String name, boolean mayBeOutside) {
@@ -335,7 +343,7 @@ void addTasks(LocalTasks tasks) {
 		}
 		leftOut().filter((line) -> !isSameFolder).ifPresent(out::print);
 		this.lackedByTasks.stream().filter((line) -> !isSameFolder).forEach(out::print);
-out.flush();
+		out.flush();
 	}
 
 	/** Returns the line about the folders that count as data. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
@@ -65,7 +66,8 @@ public record LocalProject(LocalCompose compose, List<String> flags, Path direct
 	}
 
 	LocalProject withModel(JsonNode model) {
-		return new LocalProject(this.compose, this.flags, this.directory, this.composeFiles, this.envFiles, this.profiles, this.isSearched, this.ofHost, model);
+		return new LocalProject(this.compose, this.flags, this.directory, this.composeFiles, this.envFiles,
+				this.profiles, this.isSearched, this.ofHost, model);
 	}
 
 	/** Returns the path from the project directory, as a node writes it. */
@@ -77,6 +79,10 @@ public record LocalProject(LocalCompose compose, List<String> flags, Path direct
 
 	boolean contains(Path file) {
 		return file.startsWith(this.directory);
+	}
+
+	boolean hasSchedules() {
+		return ComposeService.allOf(this.model).anyMatch(ComposeService::isScheduled);
 	}
 
 	List<String> servicesWithBuild() {

@@ -23,25 +23,35 @@ import tools.jackson.databind.JsonNode;
  */
 record LocalTasks(LocalProject project, InactiveServices services) {
 
+	/** Also adds the scheduled services to the model of the project. */
 	static LocalTasks read(LocalProject project) {
 		Set<String> names = new ComposeSources(project).services();
 		if (names.stream().allMatch(project.model().path("services")::has)) {
 			return new LocalTasks(project, InactiveServices.NONE);
 		}
-		return new LocalTasks(project, InactiveServices.read(project.model(), new Profiles(project, names)));
+		return new LocalTasks(project,
+				InactiveServices.read(project.model(), new Profiles(project, names)).moveScheduledTo(project.model()));
 	}
 
 	/** Returns a project for each one, which has no other service. */
 	Map<String, LocalProject> each() {
 		Map<String, LocalProject> parts = new TreeMap<>();
-		this.services.models().forEach((name, model) -> parts.put(name, this.project.withModel(model.deepCopy().put("name", this.project.name()))));
+		this.services.models()
+			.forEach((name, model) -> parts.put(name,
+					this.project.withModel(model.deepCopy().put("name", this.project.name()))));
 		return parts;
 	}
 
-	/** A variant for development must not take the image's name from a service that runs. */
+	/**
+	 * A variant for development must not take the image's name from a service that runs.
+	 */
 	List<String> withBuild() {
-		Set<String> taken = ComposeService.allOf(this.project.model()).map(this::imageOf).collect(Collectors.toCollection(HashSet::new));
-		return all().filter((service) -> service.has("build") && taken.add(imageOf(service))).map(ComposeService::name).toList();
+		Set<String> taken = ComposeService.allOf(this.project.model())
+			.map(this::imageOf)
+			.collect(Collectors.toCollection(HashSet::new));
+		return all().filter((service) -> service.has("build") && taken.add(imageOf(service)))
+			.map(ComposeService::name)
+			.toList();
 	}
 
 	Stream<String> pulledImages() {
@@ -53,7 +63,8 @@ record LocalTasks(LocalProject project, InactiveServices services) {
 	}
 
 	private String imageOf(ComposeService service) {
-		return ImageReference.asListed(service.has("image") ? service.image() : this.project.name() + "-" + service.name());
+		return ImageReference
+			.asListed(service.has("image") ? service.image() : this.project.name() + "-" + service.name());
 	}
 
 	private record Profiles(LocalProject project, Collection<String> services) implements InactiveServices.Compose {
@@ -62,7 +73,8 @@ record LocalTasks(LocalProject project, InactiveServices services) {
 		public @Nullable JsonNode config(@Nullable String service, Consumer<String> error) {
 			try {
 				return (service != null) ? this.project.compose().config(this.project.flags(), "--", service)
-						: this.project.compose().config(Stream.concat(this.project.flags().stream(), Stream.of("--profile=*")).toList());
+						: this.project.compose()
+							.config(Stream.concat(this.project.flags().stream(), Stream.of("--profile=*")).toList());
 			}
 			catch (CommandException ex) {
 				error.accept(String.valueOf(ex.getMessage()));

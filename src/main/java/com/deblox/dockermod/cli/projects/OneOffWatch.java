@@ -18,7 +18,9 @@ import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** Reads what a node says about a one-off container, which lives as long as that response. */
+/**
+ * Reads what a node says about a one-off container, which lives as long as that response.
+ */
 final class OneOffWatch {
 
 	/** As a shell reports SIGTERM. */
@@ -46,14 +48,17 @@ final class OneOffWatch {
 	}
 
 	Optional<String> describeReadOnly() {
-		return Optional.of(String.join(", ", CliJson.texts(this.created, "readOnly"))).filter((paths) -> !paths.isEmpty())
-			.map((paths) -> "A one-off container cannot write to " + paths + ", because a second server there can destroy a database. "
+		return Optional.of(String.join(", ", CliJson.texts(this.created, "readOnly")))
+			.filter((paths) -> !paths.isEmpty())
+			.map((paths) -> "A one-off container cannot write to " + paths
+					+ ", because a second server there can destroy a database. "
 					+ "If it must, use 'docker exec', or stop the service and add --repair.");
 	}
 
 	/**
 	 * Returns the status of the command. The docker command also exits with 0 if it only
-	 * loses the container, or if a stopped program does, so the node must confirm a success.
+	 * loses the container, or if a stopped program does, so the node must confirm a
+	 * success.
 	 */
 	int await(Process docker) {
 		CompletableFuture<?> end = CompletableFuture.runAsync(this::follow, Thread.ofPlatform().daemon()::start);
@@ -68,7 +73,9 @@ final class OneOffWatch {
 		if (docker.exitValue() != 0 || !this.created.has("name")) {
 			return docker.exitValue();
 		}
-		CompletableFuture.anyOf(this.exit, end).completeOnTimeout(docker, FOR_REPORT.toSeconds(), TimeUnit.SECONDS).join();
+		CompletableFuture.anyOf(this.exit, end)
+			.completeOnTimeout(docker, FOR_REPORT.toSeconds(), TimeUnit.SECONDS)
+			.join();
 		if (!this.exit.isDone()) {
 			throw lost();
 		}
@@ -79,9 +86,10 @@ final class OneOffWatch {
 	}
 
 	private CommandException lost() {
-		return new CommandException(ExitStatus.NO_NODE, "The connection with the node broke off, and the command may still run. "
-				+ "Its node stops it once it notices, which can take 15 minutes. Before you run it again, run 'docker stop " + name()
-				+ "', and check how far it has come. With --detach, it needs no connection");
+		return new CommandException(ExitStatus.NO_NODE,
+				"The connection with the node broke off, and the command may still run. "
+						+ "Its node stops it once it notices, which can take 15 minutes. Before you run it again, run 'docker stop "
+						+ name() + "', and check how far it has come. With --detach, it needs no connection");
 	}
 
 	private void follow() {

@@ -20,7 +20,9 @@ public record ProjectBuild(Invocation command) {
 
 	private static final Duration BUILD_TIME = Duration.ofHours(2);
 
-	/** Builds some services. The failure of one whose profile is off is only a warning. */
+	/**
+	 * Builds some services. The failure of one whose profile is off is only a warning.
+	 */
 	void runAll(LocalProject project, List<String> services) {
 		// these come first, because compose may also build what they depend on
 		for (String task : services.stream().filter((name) -> !project.model().path("services").has(name)).toList()) {
@@ -28,19 +30,21 @@ public record ProjectBuild(Invocation command) {
 				run(project, task);
 			}
 			catch (CommandException ex) {
-				this.command.err().printNow("Warning: The build of " + task + " has failed, so 'dockermod run " + task
-						+ "' gets the image of an earlier build, if there is one. Its profile is off, so the deploy goes on.");
+				this.command.err()
+					.printNow("Warning: The build of " + task + " has failed, so 'dockermod run " + task
+							+ "' gets the image of an earlier build, if there is one. Its profile is off, so the deploy goes on.");
 			}
 		}
 		if (!project.servicesWithBuild().isEmpty()) {
-			run(project);
+			// compose skips a scheduled service with a profile, unless it is named
+			run(project, project.hasSchedules() ? project.servicesWithBuild().toArray(String[]::new) : new String[0]);
 		}
 	}
 
 	public void run(LocalProject project, String... services) {
 		try {
 			ProcessBuilder build = project.compose().command(project.flags(), "build").redirectErrorStream(true);
-build.command().addAll(List.of(services));
+			build.command().addAll(List.of(services));
 			DockerConnection.use(this.command, build, () -> {
 				follow(build.start());
 				return true;

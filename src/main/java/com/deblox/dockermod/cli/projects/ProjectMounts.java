@@ -29,7 +29,7 @@ final class ProjectMounts {
 	 * outside the project directory belongs to the host, and is left out.
 	 */
 	static Map<Path, Boolean> of(LocalProject project) {
-Map<Path, Boolean> mounts = all(project);
+		Map<Path, Boolean> mounts = all(project);
 		if (!mounts.keySet().stream().allMatch(project::contains)) {
 			Set<Path> above = writtenAsRelative(project);
 			mounts.keySet().removeIf((path) -> !project.contains(path) && !above.contains(path));
@@ -45,7 +45,8 @@ Map<Path, Boolean> mounts = all(project);
 
 	private static Map<Path, Boolean> all(LocalProject project) {
 		Map<Path, Boolean> mounts = new TreeMap<>();
-		visit(project.model(), (source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes, Boolean::logicalOr));
+		visit(project.model(), (source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes,
+				Boolean::logicalOr));
 		return mounts;
 	}
 

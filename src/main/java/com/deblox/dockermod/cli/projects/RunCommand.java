@@ -76,7 +76,8 @@ public final class RunCommand implements Callable<Integer> {
 	@Option(names = { "-T", "--no-tty" }, description = "Use pipes, even in a terminal")
 	private boolean noTty;
 
-	@Option(names = { "-d", "--detach" }, description = "Print the container's name, and let it run on. 'dockermod status' shows the result")
+	@Option(names = { "-d", "--detach" },
+			description = "Print the container's name, and let it run on. 'dockermod status' shows the result")
 	private boolean detach;
 
 	@Option(names = "--repair", description = "Let it write to the files of a database. Stop that one first")
@@ -98,8 +99,11 @@ public final class RunCommand implements Callable<Integer> {
 			.exchangeIfKnown("POST", target.path("run", this.node).with("preview", true), request, NodeClient.TIMEOUT,
 					"cannot run one-off containers: upgrade it first");
 		if (this.dryRun) {
-			this.parent.out().printNow(preview.has("replica") ? "The command would run on " + CliJson.text(preview, "dockerInstance")
-						+ ", with the settings of " + CliJson.text(preview, "replica") + "." : "The command would run with the settings in the deployed files.");
+			this.parent.out()
+				.printNow(preview.has("replica")
+						? "The command would run on " + CliJson.text(preview, "dockerInstance")
+								+ ", with the settings of " + CliJson.text(preview, "replica") + "."
+						: "The command would run with the settings in the deployed files.");
 			return ExitStatus.SUCCESS;
 		}
 		return this.detach ? detach(target, request) : attach(target, request);
@@ -113,12 +117,14 @@ public final class RunCommand implements Callable<Integer> {
 			return ExitStatus.SUCCESS;
 		}
 		catch (IOException | JacksonException ex) {
-			throw new CommandException(ExitStatus.NO_NODE, "The response broke off: 'dockermod status' shows whether the command has started", ex);
+			throw new CommandException(ExitStatus.NO_NODE,
+					"The response broke off: 'dockermod status' shows whether the command has started", ex);
 		}
 	}
 
 	private InputStream open(ProjectRun target, JsonNode request) {
-		return this.parent.node().download(target.path("run", this.node), request, Map.of(), MoveCommand.PLANNING_TIME, ProjectRun.SILENCE);
+		return this.parent.node()
+			.download(target.path("run", this.node), request, Map.of(), MoveCommand.PLANNING_TIME, ProjectRun.SILENCE);
 	}
 
 	private int attach(ProjectRun target, JsonNode request) {
@@ -181,7 +187,5 @@ public final class RunCommand implements Callable<Integer> {
 		}
 		return variable + "=" + value;
 	}
-
-	
 
 }

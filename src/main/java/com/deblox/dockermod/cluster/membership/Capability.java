@@ -37,6 +37,9 @@ public enum Capability {
 	 */
 	TASKS,
 
+	/** It runs a service with a schedule at its times, and not at its deploy. */
+	SCHEDULES,
+
 	/** It can deploy in the place of a home whose disk is full. */
 	FULL_HOMES,
 

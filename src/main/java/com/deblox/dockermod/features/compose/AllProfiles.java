@@ -20,15 +20,15 @@ record AllProfiles(Config compose) implements InactiveServices.Compose {
 	@Override
 	public @Nullable JsonNode config(@Nullable String service, Consumer<String> error) {
 		return ((service != null) ? call(error, "--format=json", "--", service) : call(error, OPTION, "--format=json"))
-			.map(ModelLoader::json).orElse(null);
+			.map(ModelLoader::json)
+			.orElse(null);
 	}
 
 	@Override
 	public Collection<String> services() {
 		Consumer<String> ignored = (error) -> {
 		};
-		return call(ignored, OPTION, "--services").map((text) -> text.lines().toList())
-			.orElse(List.of());
+		return call(ignored, OPTION, "--services").map((text) -> text.lines().toList()).orElse(List.of());
 	}
 
 	/** Only a fault of the files gives no result. */

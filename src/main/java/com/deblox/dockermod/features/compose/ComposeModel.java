@@ -78,6 +78,14 @@ public final class ComposeModel {
 			if (service.get("depends_on") instanceof ObjectNode needed) {
 				needed.retain(json.path("services").propertyNames());
 			}
+			scaleDownIfScheduled(service);
+		}
+	}
+
+	/** Keeps compose from starting a service that has a schedule. */
+	static void scaleDownIfScheduled(ObjectNode service) {
+		if (new ComposeService("", service).isScheduled()) {
+			service.put("scale", 0).path("deploy").asObjectOpt().ifPresent((deploy) -> deploy.remove("replicas"));
 		}
 	}
 
@@ -104,7 +112,8 @@ public final class ComposeModel {
 	/** Returns the model of each service to which a deploy gives no container. */
 	public Map<String, ComposeModel> tasks() {
 		Map<String, ComposeModel> tasks = new TreeMap<>(this.inactive);
-		allServices().filter((service) -> service.replicas() == 0).forEach((service) -> tasks.put(service.name(), this));
+		allServices().filter((service) -> service.replicas() == 0)
+			.forEach((service) -> tasks.put(service.name(), this));
 		return tasks;
 	}
 
@@ -268,7 +277,7 @@ public final class ComposeModel {
 
 	/** Sets the images of some services, and keeps compose from pulling newer ones. */
 	public void setImages(Map<String, String> images) {
-this.inactive.values().forEach((model) -> model.setImages(images));
+		this.inactive.values().forEach((model) -> model.setImages(images));
 		services().forEach((name, service) -> {
 			if (images.containsKey(name)) {
 				service.put("pull_policy", "missing");

@@ -137,7 +137,8 @@ public final class IsolatedModel {
 			if (service.path("labels").path(Labels.TRY).asString("").equals("false")) {
 				trial.refuse(name, "has the label " + Labels.TRY + "=false");
 			}
-			if (!running.contains(name) && !service.path("profiles").isEmpty()) {
+			if (!running.contains(name) && !new ComposeService(name, service).isScheduled()
+					&& !service.path("profiles").isEmpty()) {
 				trial.refuse(name, "had no container");
 			}
 			trial.mount(name, (ObjectNode) service);
@@ -275,6 +276,7 @@ public final class IsolatedModel {
 			}
 		}
 		service.remove(DROPPED);
+		ComposeModel.scaleDownIfScheduled(service);
 		if (!service.has("image")) {
 			service.put("image", this.original + "-" + name);
 		}

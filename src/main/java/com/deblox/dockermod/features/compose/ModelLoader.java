@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
@@ -63,6 +64,8 @@ public final class ModelLoader {
 
 	private Map<String, String> files = Map.of();
 
+	private InactiveServices inactive = InactiveServices.NONE;
+
 	private Map<String, String> asRead = Map.of();
 
 	private DeployOptions options = DeployOptions.of(Map.of());
@@ -86,7 +89,6 @@ public final class ModelLoader {
 	public ComposeModel load(Map<String, String> files, Set<String> existing, List<MountedFile> mounted)
 			throws IOException, InterruptedException {
 		ObjectNode read = parse(files);
-		InactiveServices inactive = mentions("profiles") ? readInactive(read) : InactiveServices.NONE;
 		this.asRead = ModelDigest.settings(read);
 		ComposeModel model = modelOf(read);
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
@@ -101,7 +103,7 @@ public final class ModelLoader {
 		if (!model.services().keySet().containsAll(existing)) {
 			config("", AllProfiles.OPTION, "--services").lines().forEach(model::keep);
 		}
-		addInactive(inactive, model, mounted);
+		addInactive(this.inactive, model, mounted);
 		return model;
 	}
 
@@ -119,8 +121,11 @@ public final class ModelLoader {
 	}
 
 	/** Gives a model its files and its secrets, and returns warnings. */
-	private List<String> complete(ComposeModel model, List<MountedFile> mounted) throws IOException, InterruptedException {
-		List<String> found = new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : this.files, mounted).embed(this.hosts);
+	private List<String> complete(ComposeModel model, List<MountedFile> mounted)
+			throws IOException, InterruptedException {
+		List<String> found = new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : this.files,
+				mounted)
+			.embed(this.hosts);
 		model.setVariables(valuesOf(model.neededVariables()));
 		model.secrets().check(model);
 		return found;
@@ -130,11 +135,18 @@ public final class ModelLoader {
 		Set<String> ofActive = Set.copyOf(this.warnings);
 		InactiveServices found = InactiveServices.read(active, new AllProfiles((words) -> config("", words)));
 		this.warnings.retainAll(ofActive);
-		return found;
+		if (mentions(Labels.SCHEDULE)) {
+			found.errors().forEach((service, error) -> {
+				throw BadRequests
+					.badRequest("Compose cannot read the service " + service + ", which may have a schedule: " + error);
+			});
+		}
+		return found.moveScheduledTo(active);
 	}
 
 	/** A fault of a service whose profile is off shows only when somebody runs it. */
-	private void addInactive(InactiveServices inactive, ComposeModel active, List<MountedFile> mounted) throws IOException, InterruptedException {
+	private void addInactive(InactiveServices inactive, ComposeModel active, List<MountedFile> mounted)
+			throws IOException, InterruptedException {
 		this.unusable.putAll(inactive.errors());
 		for (Map.Entry<String, ObjectNode> service : inactive.models().entrySet()) {
 			try {
@@ -149,7 +161,9 @@ public final class ModelLoader {
 		}
 	}
 
-	/** Returns the reason for each service whose profile is off, and that cannot be run. */
+	/**
+	 * Returns the reason for each service whose profile is off, and that cannot be run.
+	 */
 	public Map<String, String> unusable() {
 		return this.unusable;
 	}
@@ -161,7 +175,9 @@ public final class ModelLoader {
 		this.workspace.redirect(this.options.outside().keySet());
 		this.workspace.write(this.layout.folder(), this.options.outside());
 		this.workspace.write(this.layout.folder(), files);
-		return json(config("", "--format=json"));
+		ObjectNode active = json(config("", "--format=json"));
+		this.inactive = mentions("profiles") ? readInactive(active) : InactiveServices.NONE;
+		return active;
 	}
 
 	/**

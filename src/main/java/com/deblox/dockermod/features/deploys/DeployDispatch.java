@@ -61,10 +61,15 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 			.with("author", author)
 			.with("home", runner.equals(home.name()) ? null : project.node());
 		try {
-			// only the runner parses the files, so any mention of the label counts
-			if (body != null && new String(body, StandardCharsets.UTF_8).contains(Labels.FAILOVER_POLICY)) {
+			// only the runner parses the files, so any mention of a label counts
+			String text = (body != null) ? new String(body, StandardCharsets.UTF_8) : "";
+			if (text.contains(Labels.FAILOVER_POLICY)) {
 				this.cluster.node(runner.value())
 					.require(Capability.FAILOVER_LABEL, "ignores the label " + Labels.FAILOVER_POLICY);
+			}
+			if (text.contains(Labels.SCHEDULE)) {
+				this.cluster.node(runner.value())
+					.require(Capability.SCHEDULES, "would start a scheduled service at once");
 			}
 			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body), lackOf(verb));
 		}

@@ -58,8 +58,6 @@ class DeploysConfiguration {
 		return new DeployHistory(maps.open("compose-deploys", Deploy.class), clock);
 	}
 
-	
-
 	@Bean
 	ComposeFilter composeFilter(NodeName self, RoleRights rights, ObjectProvider<ComposeFilter.Services> services) {
 		return new ComposeFilter(self, rights, services::getObject);

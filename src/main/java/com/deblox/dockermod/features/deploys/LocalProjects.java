@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,11 +12,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeVolume;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.features.compose.ComposeCalls;
@@ -95,6 +101,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		try (ComposeRuns.Slot slot = this.runs.reserve(project, context,
 				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context))) {
 			slot.start(() -> {
+				endSchedules(project);
 				remove(project, UnaryOperator.identity(), context, slot.output());
 				forgetUnfinished(project);
 			});
@@ -123,6 +130,10 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		return new Removal(project.node(), this.places.names(project, context.caller()));
 	}
 
+	void endSchedules(ProjectId project) {
+		this.history.endSchedules(project);
+	}
+
 	void checkInstalled() {
 		this.compose.checkInstalled();
 	}
@@ -141,11 +152,32 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 * hold.
 	 */
 	void remove(ProjectId project, UnaryOperator<Engine> filter, RequestContext context, RunOutput progress) {
+		stopOneOffs(project, context, progress);
 		this.compose
 			.call(new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
 					Map.of(), ""), context.caller(), filter, progress::print);
 		this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
 		this.files.unmount(project);
+	}
+
+	/**
+	 * Compose overlooks those of a service without a replica. Their hosts remove them.
+	 */
+	private void stopOneOffs(ProjectId project, RequestContext context, RunOutput progress) {
+		EngineClient client = this.containers.client(context);
+		Concurrently.forEach(this.places.entries(project, context.caller())
+			.filter((entry) -> TemporaryName.isOfOneOff(entry.name()) && this.places.isUp(entry.node()))
+			.toList(), (entry) -> {
+				ContainerDetails container = client.find(entry.id());
+				if (container != null && container.hasProcess()) {
+					client.stop(container);
+					progress.print(entry.name(), "Stopped");
+					Deadline end = Deadline.in(Duration.ofSeconds(15));
+					while (!end.isExpired() && client.find(entry.id()) != null) {
+						client.pause(Duration.ofMillis(200));
+					}
+				}
+			});
 	}
 
 	/**

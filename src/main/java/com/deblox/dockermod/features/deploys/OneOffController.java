@@ -6,6 +6,7 @@ import java.util.Map;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.extensions.NextRuns;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffCommand;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -32,9 +33,12 @@ class OneOffController {
 
 	private final OneOffs oneOffs;
 
+	private final NextRuns schedules;
+
 	private final Cluster cluster;
 
-	OneOffController(Projects projects, OneOffs oneOffs, Cluster cluster) {
+	OneOffController(Projects projects, OneOffs oneOffs, NextRuns schedules, Cluster cluster) {
+		this.schedules = schedules;
 		this.projects = projects;
 		this.oneOffs = oneOffs;
 		this.cluster = cluster;
@@ -51,18 +55,21 @@ class OneOffController {
 		ContainerSummary replica = this.oneOffs.findReplica(project, command, target.context());
 		if (preview) {
 			ObservedRequests.onlyReads(request);
-			ProjectsController.write(EngineResponse.json(this.cluster.self(), this.oneOffs.preview(project, command, replica, target.context())), response);
+			ProjectsController.write(EngineResponse.json(this.cluster.self(),
+					this.oneOffs.preview(project, command, replica, target.context())), response);
 			return;
 		}
-		ObservedRequests.markExec(request, (replica != null) ? replica.id() : name + "-" + command.service(), command.command());
+		ObservedRequests.markExec(request, (replica != null) ? replica.id() : name + "-" + command.service(),
+				command.command());
 		StreamedResponse.sendEndless(request, response, this.oneOffs.open(project, command, replica, target.context()));
 	}
 
 	@GetMapping("/cluster/projects/{name}/runs")
-	void runs(@PathVariable String name, @RequestParam(required = false) @Nullable String node, HttpServletRequest request,
-			HttpServletResponse response) throws IOException {
+	void runs(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ProjectId project = this.projects.find(ProjectsController.target(this.projects, name, node, request));
-		ProjectsController.write(Projects.uncached(this.cluster.self(), Map.of("runs", this.oneOffs.list(project))), response);
+		ProjectsController.write(Projects.uncached(this.cluster.self(),
+				Map.of("runs", this.oneOffs.list(project), "schedules", this.schedules.of(project))), response);
 	}
 
 }

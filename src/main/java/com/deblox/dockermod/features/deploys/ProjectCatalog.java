@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -16,8 +18,10 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
@@ -139,7 +143,8 @@ public final class ProjectCatalog {
 	public Map<String, Integer> lastDeployed(ProjectId project) {
 		Map<String, Integer> services = new TreeMap<>();
 		this.history.of(project).stream().findFirst().ifPresent((last) -> {
-			Stream.concat(last.images().keySet().stream(), last.waiting().stream()).filter((name) -> !last.tasks().contains(name))
+			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
+				.filter((name) -> !last.tasks().contains(name))
 				.forEach((name) -> services.put(name, 0));
 			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
 		});
@@ -189,11 +194,43 @@ public final class ProjectCatalog {
 			.orElse(null);
 	}
 
-	/** Returns the image of each service to which the last deploy has given no container. */
+	/**
+	 * Returns the image of each service to which the last deploy has given no container.
+	 */
 	public List<TaskImage> taskImages(String name, String owner, NodeName host) {
-return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, host))).stream().limit(1)
-			.flatMap((last) -> last.tasks().stream()
-				.flatMap((task) -> Stream.ofNullable(last.images().get(task)).map((image) -> new TaskImage(task, image.name(), image.id()))))
+		return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, host)))
+			.stream()
+			.limit(1)
+			.flatMap((last) -> last.tasks()
+				.stream()
+				.flatMap((task) -> Stream.ofNullable(last.images().get(task))
+					.map((image) -> new TaskImage(task, image.name(), image.id()))))
+			.toList();
+	}
+
+	/**
+	 * Returns the schedules of all projects, by their services. It answers from memory.
+	 */
+	public Map<ProjectId, Map<String, Schedule>> schedules() {
+		return this.history.all()
+			.filter((deploy) -> !deploy.schedules().isEmpty())
+			.map(Deploy::project)
+			.distinct()
+			.collect(Collectors.toMap(Function.identity(), this.history::schedules));
+	}
+
+	/**
+	 * Takes over the files and the history of a project, if it has failed over to this
+	 * host.
+	 */
+	public void followFailover(ProjectId former) {
+		this.projects.followFailover(new ProjectId(former.name(), former.owner(), this.self.value()),
+				ProjectStarts.asOwner(former.owner(), RequestContext.ofNode()));
+	}
+
+	/** Returns the project's containers in the index, also those of lost hosts. */
+	public List<ContainerEntry> indexed(ProjectId project) {
+		return this.places.entries(project, ProjectStarts.asOwner(project.owner(), RequestContext.ofNode()).caller())
 			.toList();
 	}
 
@@ -243,7 +280,7 @@ return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, h
 			.toList();
 	}
 
-/** The image of a service without a container. */
+	/** The image of a service without a container. */
 	public record TaskImage(String service, String name, String id) {
 	}
 

@@ -73,6 +73,7 @@ record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces
 
 	private void remove(PurgePlan plan, RequestContext context, RunOutput progress) {
 		try {
+			plan.records().forEach(this.projects::endSchedules);
 			this.projects.remove(plan.project(), sparingNetworks(plan), context, progress);
 			plan.records().forEach(this.projects::forgetUnfinished);
 			// compose overlooks some one-off containers, and unregistered hosts

@@ -49,7 +49,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
-			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.RESTORE_FAILED);
+			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -111,6 +111,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
 			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
 			case BACKUP_FAILED, BACKUP_OVERDUE -> "backup/" + this.owner + "/" + this.name;
+			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
@@ -191,6 +192,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
 		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
 		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
+		JOB_FAILED("has a scheduled job that has not succeeded"),
 		NOT_SPREAD("has all replicas of a service on one host");
 
 		private final String words;

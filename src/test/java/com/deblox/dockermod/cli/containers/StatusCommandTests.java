@@ -22,6 +22,10 @@ class StatusCommandTests {
 		.json("/cluster/projects/shop/deploys",
 				"""
 						{"deploys": [{"number": 3, "failed": true, "error": "no"}, {"number": 2, "by": "ann", "commit": "abc"}]}""")
+		.json("/cluster/projects/shop/runs",
+				"""
+						{"schedules": [{"service": "report", "next": "2030-01-01T03:00:00Z"}],
+						 "runs": [{"name": "shop-report-run-1", "containerId": "c3", "state": "failed", "reason": "it ran out of memory"}]}""")
 		.json("/cluster/domains",
 				"""
 						{"domains": [{"domain": "shop.test", "services": ["shop/web"]}, {"domain": "other.test", "services": ["shop2/web"]}]}""")
@@ -42,8 +46,8 @@ class StatusCommandTests {
 		CommandResult result = CommandResult.at(this.node, "status", "-p", "shop");
 		assertThat(result.out())
 			.containsSubsequence("Deploy:  2", "by ann, commit abc", "Failed:  3", "Backup:  none",
-					"running (unhealthy)", "12%", "host lost", "shop.test", "9 requests, 1 failed", "shop_data",
-					"Its check fails")
+					"running (unhealthy)", "12%", "host lost", "2030-01-01T03:00:00Z", "shop-report-run-1",
+					"failed: it ran out of memory", "shop.test", "9 requests, 1 failed", "shop_data", "Its check fails")
 			.doesNotContain("other");
 		assertThat(result.status()).isZero();
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));

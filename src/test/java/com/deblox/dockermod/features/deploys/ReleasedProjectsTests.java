@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -29,6 +30,11 @@ class ReleasedProjectsTests {
 	void deployKeepsItsFieldsAndKey() throws IOException {
 		Released.assertRecord("compose-deploy", Deploy.class);
 		Released.assertRecord("deploy-options", DeployOptions.class);
+	}
+
+	@Test
+	void runKeepsItsFieldsAndKey() throws IOException {
+		Released.assertRecord("compose-run", RunRecord.class);
 	}
 
 	/**

@@ -43,6 +43,7 @@ import com.deblox.dockermod.features.backups.save.Backups;
 import com.deblox.dockermod.features.deploys.ComposeFixtures;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.extensions.NextRuns;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.failover.Failovers;
 import com.deblox.dockermod.features.ingress.IngressBeans;
@@ -311,12 +312,17 @@ public abstract class ServedApi {
 		}
 
 		@Bean
-		OneOffs oneOffs() {
-return mock();
-}
+		NextRuns nextRuns() {
+			return mock();
+		}
 
-@Bean
-ProjectContainers projectContainers() {
+		@Bean
+		OneOffs oneOffs() {
+			return mock();
+		}
+
+		@Bean
+		ProjectContainers projectContainers() {
 			return mock();
 		}
 

@@ -31,17 +31,23 @@ public final class ServerMounts implements DatabaseMounts {
 					.forEach((path) -> paths.add(UnixPaths.clean(path)));
 			}
 		}
-		// the containerd store can have dropped the image, whose settings the container has, too
-		List<MountPoint> found = Stream.concat(
-				DatabasePaths.mountsOfServer(container, image.isMissing() ? new ImageDetails(container.json()) : image),
-				paths.stream().flatMap((path) -> DatabasePaths.mountOf(container, path).stream())).toList();
+		// the containerd store can have dropped the image, whose settings the container
+		// has, too
+		List<MountPoint> found = Stream
+			.concat(DatabasePaths.mountsOfServer(container,
+					image.isMissing() ? new ImageDetails(container.json()) : image),
+					paths.stream().flatMap((path) -> DatabasePaths.mountOf(container, path).stream()))
+			.toList();
 		List<String> roots = found.stream().map(MountPoint::destination).toList();
-		return container.mounts().filter((mount) -> DatabasePaths.isStorage(mount) && UnixPaths.isIn(mount.destination(), roots));
+		return container.mounts()
+			.filter((mount) -> DatabasePaths.isStorage(mount) && UnixPaths.isIn(mount.destination(), roots));
 	}
 
 	private static Optional<Database> readLabel(ContainerDetails container) {
 		try {
-			return Optional.of(container.label(Labels.BACKUP).strip()).filter((label) -> !label.isEmpty()).map((label) -> Database.read(label, container));
+			return Optional.of(container.label(Labels.BACKUP).strip())
+				.filter((label) -> !label.isEmpty())
+				.map((label) -> Database.read(label, container));
 		}
 		catch (EngineException ex) {
 			// the backup reports a wrong label

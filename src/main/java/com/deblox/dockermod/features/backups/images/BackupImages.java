@@ -142,7 +142,7 @@ public record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, R
 	public Map<String, String> provide(RestoreRun run, ComposeModel model, Caller owner) {
 		Map<String, String> images = new HashMap<>();
 		Set<String> services = new HashSet<>(model.services().keySet());
-services.addAll(model.tasks().keySet());
+		services.addAll(model.tasks().keySet());
 		for (SavedContainer container : run.request().containers()) {
 			if (container.imageId().isEmpty() || !services.remove(container.service())) {
 				continue;

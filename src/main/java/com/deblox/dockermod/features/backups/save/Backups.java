@@ -127,10 +127,11 @@ public final class Backups {
 		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
 		addMounts(found, summaries, fields);
 		addProject(summaries, fields);
-fields.addContainers(this.expected.describeTasks(summaries));
+		fields.addContainers(this.expected.describeTasks(summaries));
 		InputStream blobs = new SequenceInputStream(
 				Objects.requireNonNullElse(openSnapshots(summaries, fields, errors), InputStream.nullInputStream()),
-				(withImages && fields.hasProject()) ? this.images.save(fields.containers(), fields, errors::add) : InputStream.nullInputStream());
+				(withImages && fields.hasProject()) ? this.images.save(fields.containers(), fields, errors::add)
+						: InputStream.nullInputStream());
 		MergedBackup archive = new MergedBackup(
 				orders.entrySet()
 					.stream()

@@ -98,6 +98,9 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 		model.allServices().forEach((service) -> {
 			String name = service.name();
 			int count = Collections.frequency(replicas, name);
+			if (service.isScheduled()) {
+				errors.addAll(findUnsavedOfJob(service, model, files, order, plans.values()));
+			}
 			if (count >= service.replicas() || isUndeployed(name, count, deployed)) {
 				return;
 			}
@@ -117,11 +120,32 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 		return errors;
 	}
 
+	/** The hosts find the project's own volumes without a container, but nothing else. */
+	private static List<String> findUnsavedOfJob(ComposeService job, ComposeModel model, SavedProject files,
+			MoveOrder order, Collection<BackupPlan.Summary> plans) {
+		List<String> left = DatabasePaths.split(job.label(Labels.BACKUP_LEAVE));
+		return job.mounts()
+			.filter((mount) -> mount.hasSource() && !mount.isReadOnly() && !left.contains(mount.destination())
+					&& (mount.isBind() || !model.volume(mount.source()).isCreatedByCompose()))
+			.map((mount) -> sourceOf(model, mount))
+			.filter((source) -> !source.isEmpty() && !files.carries(source) && !UnixPaths.isIn(source, order.leave())
+					&& plans.stream().noneMatch((plan) -> UnixPaths.isIn(source, plan.sources().keySet())))
+			.map((source) -> "The backup lacks " + source + ", which only the scheduled service " + job.name()
+					+ " mounts: use a volume of the project, or name that mount in the label " + Labels.BACKUP_LEAVE
+					+ ".")
+			.toList();
+	}
+
 	/** Describes the services without containers, so that the backup has their images. */
 	List<SavedContainer> describeTasks(Map<NodeName, BackupPlan.Summary> plans) {
-		List<String> saved = plans.values().stream().flatMap((plan) -> Stream.ofNullable(plan.containers()))
-			.flatMap(List::stream).map(SavedContainer::service).toList();
-		return plans.entrySet().stream()
+		List<String> saved = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.containers()))
+			.flatMap(List::stream)
+			.map(SavedContainer::service)
+			.toList();
+		return plans.entrySet()
+			.stream()
 			.flatMap((plan) -> Stream.ofNullable(plan.getValue().project())
 				.flatMap((files) -> this.catalog.taskImages(files.name(), files.owner(), plan.getKey()).stream()))
 			.distinct()

@@ -109,7 +109,7 @@ public final class DraftChecker {
 				.stream()
 				.collect(Collectors.toMap(Function.identity(), model::imageOf));
 			model.tasks().forEach((name, own) -> images.put(name, own.imageOf(name)));
-// a rollback names an image otherwise if its tag has moved, which alone is no
+			// a rollback names an image otherwise if its tag has moved, which alone is no
 			// change
 			Map<String, String> asNamed = (request.rollbackTo() == null
 					|| images.entrySet().containsAll(request.images().pinned().entrySet())) ? Map.of()
@@ -224,13 +224,15 @@ public final class DraftChecker {
 			ModelLoader loader = loader(workspace, project, layout, context);
 			ComposeModel all = loader.load(texts, Set.of(), this.files.mounted(project));
 			if (loader.unusable().containsKey(service)) {
-				throw BadRequests.badRequest("The service " + service + " cannot be run: " + loader.unusable().get(service));
+				throw BadRequests
+					.badRequest("The service " + service + " cannot be run: " + loader.unusable().get(service));
 			}
 			Set<String> names = new TreeSet<>(all.services().keySet());
 			names.addAll(all.tasks().keySet());
 			if (!names.contains(service)) {
-				throw new EngineException(ErrorCode.NOT_FOUND, null, "The deployed version of " + project.name()
-						+ " has no service " + BadRequests.shown(service) + ": deploy it, or name one of " + String.join(", ", names));
+				throw new EngineException(ErrorCode.NOT_FOUND, null,
+						"The deployed version of " + project.name() + " has no service " + BadRequests.shown(service)
+								+ ": deploy it, or name one of " + String.join(", ", names));
 			}
 			return all.tasks().getOrDefault(service, all).only(service);
 		}

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys.checks;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
@@ -20,7 +21,12 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 
 	void report() {
 		this.plan.services(Action.START).forEach(this::reportPaused);
-		for (String service : this.plan.services(Action.CREATE, Action.RECREATE)) {
+		Stream<String> scheduled = this.plan.model()
+			.allServices()
+			.filter(ComposeService::isScheduled)
+			.map(ComposeService::name);
+		for (String service : Stream.concat(this.plan.services(Action.CREATE, Action.RECREATE).stream(), scheduled)
+			.toList()) {
 			ComposeService settings = this.plan.model().service(service);
 			reportExternal("networks", settings.networks());
 			reportExternal("volumes", settings.mounts().map(ComposeMount::source).toList());

@@ -214,15 +214,15 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 	}
 
 	public String pin(Deploy deploy, Deploy.Image image, RequestContext context) {
-		return  Stream.of(List.of(image.name()), image.references(), List.of(image.id()))
-				.flatMap(List::stream)
-				.filter((name) -> find(name, context).id().equals(image.id()))
-				.findFirst()
-				.or(() -> image.references().stream().filter((name) -> name.contains("@")).findFirst())
-				.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, null,
-						"No host has the image " + image.name() + " of deploy " + deploy.number()
-								+ " any more, and it came from no registry: build that version again, and deploy it"));
-			
+		return Stream.of(List.of(image.name()), image.references(), List.of(image.id()))
+			.flatMap(List::stream)
+			.filter((name) -> find(name, context).id().equals(image.id()))
+			.findFirst()
+			.or(() -> image.references().stream().filter((name) -> name.contains("@")).findFirst())
+			.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, null,
+					"No host has the image " + image.name() + " of deploy " + deploy.number()
+							+ " any more, and it came from no registry: build that version again, and deploy it"));
+
 	}
 
 }

@@ -40,10 +40,11 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 
 	/** Returns the names of the containers of a project, sorted. */
 	public List<String> names(ProjectId project, Caller caller) {
-		return indexed(project.name(), caller).filter((entry) -> homeOf(entry).equals(project.node()))
-			.map(ContainerEntry::name)
-			.sorted()
-			.toList();
+		return entries(project, caller).map(ContainerEntry::name).sorted().toList();
+	}
+
+	public Stream<ContainerEntry> entries(ProjectId project, Caller caller) {
+		return indexed(project.name(), caller).filter((entry) -> homeOf(entry).equals(project.node()));
 	}
 
 	/**

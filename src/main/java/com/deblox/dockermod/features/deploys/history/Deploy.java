@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -40,12 +41,14 @@ import tools.jackson.databind.JsonNode;
  * @param journal what is left to finish or to roll back, or {@code null}
  * @param report older nodes write none
  * @param tasks the services to which it has given no container
+ * @param schedules the schedule of each task that has one
  */
 public record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
 		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping, List<String> waiting,
-		@Nullable Journal journal,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tasks) implements DurableMap.Value {
+		@Nullable Journal journal, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tasks,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Schedule> schedules) implements DurableMap.Value {
 
 	/**
 	 * Accepts the records of older nodes, which lack the later components.
@@ -53,7 +56,8 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	public Deploy {
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
 		waiting = Objects.requireNonNullElse(waiting, List.of());
-tasks = Objects.requireNonNullElse(tasks, List.of());
+		tasks = Objects.requireNonNullElse(tasks, List.of());
+		schedules = Objects.requireNonNullElse(schedules, Map.of());
 	}
 
 	/** Returns a deploy that has just started. */
@@ -86,6 +90,10 @@ tasks = Objects.requireNonNullElse(tasks, List.of());
 		});
 	}
 
+	public Deploy withSchedules(Map<String, Schedule> schedules) {
+		return copy((next) -> next.schedules = schedules);
+	}
+
 	public Deploy withTasks(List<String> tasks) {
 		return copy((next) -> next.tasks = tasks);
 	}
@@ -102,7 +110,7 @@ tasks = Objects.requireNonNullElse(tasks, List.of());
 	/** Whether another deploy has left the same files and images running. */
 	boolean repeats(Deploy other) {
 		return this.files.equals(other.files) && this.waiting.equals(other.waiting)
-				&& imageIds().equals(other.imageIds());
+				&& this.schedules.equals(other.schedules) && imageIds().equals(other.imageIds());
 	}
 
 	private List<String> imageIds() {
@@ -160,7 +168,8 @@ tasks = Objects.requireNonNullElse(tasks, List.of());
 		next.waiting = this.waiting;
 		next.journal = this.journal;
 		next.report = this.report;
-next.tasks = this.tasks;
+		next.tasks = this.tasks;
+		next.schedules = this.schedules;
 		change.accept(next);
 		return next.build(project, this.number, this.began, this.by, this.rollbackTo, this.layout);
 	}
@@ -355,12 +364,15 @@ next.tasks = this.tasks;
 
 		private @Nullable DeployReport report;
 
-private List<String> tasks = List.of();
+		private List<String> tasks = List.of();
+
+		private Map<String, Schedule> schedules = Map.of();
 
 		Deploy build(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
 				ProjectLayout layout) {
 			return new Deploy(project, number, this.state, this.changed, began, by, rollbackTo, layout, this.files,
-					this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report, this.tasks);
+					this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report, this.tasks,
+					this.schedules);
 		}
 
 	}

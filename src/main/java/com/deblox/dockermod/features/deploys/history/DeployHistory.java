@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,19 @@ public final class DeployHistory {
 		return all().filter((deploy) -> deploy.project().equals(project) && deploy.state() == Deploy.State.DONE)
 			.sorted(Comparator.comparingLong(Deploy::number).reversed())
 			.toList();
+	}
+
+	/** Returns the schedules of a project's last deploy, by their services. */
+	public Map<String, Schedule> schedules(ProjectId project) {
+		return of(project).stream().findFirst().map(Deploy::schedules).orElse(Map.of());
+	}
+
+	/** Ends the schedules of a project until its next deploy. */
+	public void endSchedules(ProjectId project) {
+		of(project).stream()
+			.limit(1)
+			.filter((last) -> !last.schedules().isEmpty())
+			.forEach((last) -> put(last.withSchedules(Map.of())));
 	}
 
 	/** Finds a successful deploy. */

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
@@ -41,12 +42,13 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		String commit = this.history.find(run.project(), rollbackTo)
 			.map((earlier) -> earlier.described().commit())
 			.orElse(run.request().extras().commit());
-		Stream<Deploy.Image> built = run.model()
-			.services()
-			.keySet()
+		Stream<Deploy.Image> built = run.request()
+			.images()
+			.built()
 			.stream()
-			.filter(run.request().images().built()::contains)
-			.flatMap((service) -> this.images.describeBuilt(run.model().imageOf(service), run.context()));
+			.sorted()
+			.flatMap((service) -> Stream.ofNullable(run.plan().images().get(service)))
+			.flatMap((image) -> this.images.describeBuilt(image, run.context()));
 		List<Deploy.Image> own = Stream.concat(built, this.history.pulled(run.project()).stream()).distinct().toList();
 		Deploy first = Deploy
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
@@ -92,17 +94,24 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			versions.keySet().removeIf(run::spares);
 			last.versions().forEach(versions::putIfAbsent);
 			return running.withReport(running.described().ended(services, replaced))
-				.succeeded(last.images(), last.overlapping(), last.waiting(), versions);
+				.succeeded(last.images(), last.overlapping(), last.waiting(), versions)
+				.withTasks(last.tasks())
+				.withSchedules(last.schedules());
 		}
 		boolean keepsImages = run.request().origin() != Origin.OPENED;
-		Map<String, Deploy.Image> used = new TreeMap<>(this.images.describe(run.plan().images(), now, keepsImages, run.context()));
+		Map<String, Deploy.Image> used = new TreeMap<>(
+				this.images.describe(run.plan().images(), now, keepsImages, run.context()));
 		// no container keeps the image of a task, so it always needs its second tag
-		run.model().tasks().forEach((name, model) -> this.images
-				.describe(Objects.requireNonNull(run.plan().images().get(name)), model.imageOf(name), true, run.context())
+		run.model()
+			.tasks()
+			.forEach((name, model) -> this.images
+				.describe(Objects.requireNonNull(run.plan().images().get(name)), model.imageOf(name), true,
+						run.context())
 				.ifPresent((image) -> used.put(name, image)));
 		return running.withReport(running.described().ended(services, replaced))
-			.succeeded(used,
-					findOverlapping(run, now), waiting, versions).withTasks(List.copyOf(run.model().tasks().keySet()));
+			.succeeded(used, findOverlapping(run, now), waiting, versions)
+			.withSchedules(Schedule.allOf(run.model(), this.history.schedules(run.project()), this.history.now()))
+			.withTasks(List.copyOf(run.model().tasks().keySet()));
 	}
 
 	/**

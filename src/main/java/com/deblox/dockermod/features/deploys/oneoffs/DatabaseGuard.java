@@ -40,10 +40,12 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 		}
 		// the index can lag, and lacks anonymous volumes
 		Map<String, NodeName> hosts = new LinkedHashMap<>();
-		ProjectContainers.rowsOf(this.containers.list(project, context)).stream()
+		ProjectContainers.rowsOf(this.containers.list(project, context))
+			.stream()
 			.filter((row) -> row.mounts().anyMatch(MountPoint::isWritable))
 			.forEach((row) -> hosts.put(row.id(), ProjectContainers.nodeOf(row)));
-		this.index.all().stream()
+		this.index.all()
+			.stream()
 			.filter((entry) -> context.caller().owns(entry.owner()) && entry.isRunning() && reaches(own, entry))
 			.forEach((entry) -> hosts.putIfAbsent(entry.id(), entry.node()));
 		Set<String> paths = new TreeSet<>();
@@ -51,7 +53,8 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 			EngineClient client = clientOf(host, context);
 			ContainerDetails other = client.find(id);
 			if (other != null) {
-				boolean isOfService = other.label(Labels.PROJECT).equals(project.name()) && other.label(Labels.SERVICE).equals(command.service());
+				boolean isOfService = other.label(Labels.PROJECT).equals(project.name())
+						&& other.label(Labels.SERVICE).equals(command.service());
 				find(other, isOfService, client).forEach((mount) -> paths.addAll(own.protect(other, mount)));
 			}
 		});
@@ -59,9 +62,13 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 	}
 
 	private boolean reaches(ReadOnlyMounts own, ContainerEntry entry) {
-		return Stream.ofNullable(entry.files()).flatMap(List::stream)
-			.anyMatch((source) -> (!source.startsWith("/") || entry.node().equals(this.cluster.self())) && own.reaches(source))
-				&& this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(entry.node()) && node.state() == NodeState.UP);
+		return Stream.ofNullable(entry.files())
+			.flatMap(List::stream)
+			.anyMatch((source) -> (!source.startsWith("/") || entry.node().equals(this.cluster.self()))
+					&& own.reaches(source))
+				&& this.cluster.nodes()
+					.stream()
+					.anyMatch((node) -> node.name().equals(entry.node()) && node.state() == NodeState.UP);
 	}
 
 	boolean hasDatabase(ContainerSummary replica, RequestContext context) {

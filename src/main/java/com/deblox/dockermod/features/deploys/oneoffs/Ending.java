@@ -29,19 +29,26 @@ record Ending(boolean interrupted, @Nullable Integer exitCode) {
 
 	Ending after(DaemonEvent event) {
 		return switch (event.action()) {
-			case "kill" -> new Ending(this.interrupted || !HARMLESS.contains(event.attributes().getOrDefault("signal", "")), this.exitCode);
-			case "die" -> new Ending(this.interrupted, Integer.valueOf(event.attributes().getOrDefault("exitCode", "-1")));
+			case "kill" ->
+				new Ending(this.interrupted || !HARMLESS.contains(event.attributes().getOrDefault("signal", "")),
+						this.exitCode);
+			case "die" ->
+				new Ending(this.interrupted, Integer.valueOf(event.attributes().getOrDefault("exitCode", "-1")));
 			default -> this;
 		};
 	}
 
 	/** Adds the events that the daemon still remembers, which are its last 256. */
 	Ending withPast(String id, EngineClient client, Instant now) {
-		DockerPath past = DockerPath.of("events").with("since", 1)
+		DockerPath past = DockerPath.of("events")
+			.with("since", 1)
 			.with("until", String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
 			.withFilter("container", List.of(id));
 		Ending ending = this;
-		for (String line : new String(client.stream("GET", past, null, StreamOptions.ANSWER).takeBody(), StandardCharsets.UTF_8).lines().toList()) {
+		for (String line : new String(client.stream("GET", past, null, StreamOptions.ANSWER).takeBody(),
+				StandardCharsets.UTF_8)
+			.lines()
+			.toList()) {
 			ending = ending.after(DaemonEvent.of(JsonMapper.shared().readTree(line)));
 		}
 		return ending;
@@ -62,14 +69,17 @@ record Ending(boolean interrupted, @Nullable Integer exitCode) {
 			return new RunRecord.Result(RunRecord.State.FAILED, time, code, "it was stopped before its end");
 		}
 		if (code == null) {
-			return new RunRecord.Result(RunRecord.State.UNKNOWN, time, null, "its container was removed before its node saw the end");
+			return new RunRecord.Result(RunRecord.State.UNKNOWN, time, null,
+					"its container was removed before its node saw the end");
 		}
 		if (code != 0) {
 			boolean lackedMemory = container != null && container.state().path("OOMKilled").asBoolean(false);
-			return new RunRecord.Result(RunRecord.State.FAILED, time, code, lackedMemory ? "it ran out of memory" : "it exited with code " + code);
+			return new RunRecord.Result(RunRecord.State.FAILED, time, code,
+					lackedMemory ? "it ran out of memory" : "it exited with code " + code);
 		}
 		return (this.exitCode != null) ? new RunRecord.Result(RunRecord.State.SUCCEEDED, time, code, "")
-				: new RunRecord.Result(RunRecord.State.UNKNOWN, time, code, "it exited with code 0 while its node was down, so it may have been stopped");
+				: new RunRecord.Result(RunRecord.State.UNKNOWN, time, code,
+						"it exited with code 0 while its node was down, so it may have been stopped");
 	}
 
 }

@@ -40,7 +40,8 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 			new MessageField("command", false, "an array of texts",
 					(value) -> value.isArray() && value.valueStream().allMatch(JsonNode::isString)),
 			MessageField.texts("env"), new MessageField("entrypoint", false, "a text", JsonNode::isString),
-			MessageField.text("user"), MessageField.text("workdir"), MessageField.flag("tty"), MessageField.flag("detach"), MessageField.flag("repair"));
+			MessageField.text("user"), MessageField.text("workdir"), MessageField.flag("tty"),
+			MessageField.flag("detach"), MessageField.flag("repair"));
 
 	/**
 	 * Any other label could make a node, a proxy or a scheduler treat it as a replica.
@@ -65,7 +66,8 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 		return new OneOffCommand(body.path("service").asString(), DockerFormat.texts(body.path("command")),
 				DockerFormat.texts(body.path("env")), body.path("entrypoint").asString(null),
 				body.path("user").asString(null), body.path("workdir").asString(null),
-				body.path("tty").asBoolean(false), body.path("detach").asBoolean(false), body.path("repair").asBoolean(false));
+				body.path("tty").asBoolean(false), body.path("detach").asBoolean(false),
+				body.path("repair").asBoolean(false));
 	}
 
 	/** An older node refuses the fields that it does not know. */
@@ -83,11 +85,12 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 		}
 	}
 
-	/** Turns the spec of a service into that of the one-off container with a name.
- * @param defaults the {@code Config} of its image
- */
+	/**
+	 * Turns the spec of a service into that of the one-off container with a name.
+	 * @param defaults the {@code Config} of its image
+	 */
 	void applyTo(ObjectNode spec, String name, JsonNode defaults) {
-spec.withObjectProperty("Labels")
+		spec.withObjectProperty("Labels")
 			.retain(LABELS)
 			.put(Labels.ONE_OFF, "True")
 			.put(Labels.RUN, name)
@@ -117,7 +120,10 @@ spec.withObjectProperty("Labels")
 
 	/** The init of s6-overlay runs only as process 1, and tini warns. */
 	private static boolean hasOwnInit(JsonNode spec, JsonNode defaults) {
-		return (spec.hasNonNull("Entrypoint") ? spec : defaults).path("Entrypoint").path(0).asString("").matches("/init|(.*/)?tini");
+		return (spec.hasNonNull("Entrypoint") ? spec : defaults).path("Entrypoint")
+			.path(0)
+			.asString("")
+			.matches("/init|(.*/)?tini");
 	}
 
 	private void writeProgram(ObjectNode spec) {

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks after the one-off containers of this host. A client attaches to its container and
- * starts it through Docker's API, and this class removes it once the client has left, also
- * after a crash of the node. A detached one stays until its {@link RunRecord} has its
- * result. Thread-safe.
+ * starts it through Docker's API, and this class removes it once the client has left,
+ * also after a crash of the node. A detached one stays until its {@link RunRecord} has
+ * its result. Thread-safe.
  */
 final class OneOffContainers implements DaemonListener, EventListener, AutoCloseable {
 
@@ -59,13 +59,16 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 	/** The containers that a client holds or that are starting, by their names. */
 	private final Map<String, RunOutput> inUse = new ConcurrentHashMap<>();
 
-	/** The containers that this node has taken over or has seen ending, by their names. */
+	/**
+	 * The containers that this node has taken over or has seen ending, by their names.
+	 */
 	private final Map<String, Ending> endings = new ConcurrentHashMap<>();
 
 	/** The ids of the containers for whose stop a thread waits. */
 	private final Set<String> stopping = ConcurrentHashMap.newKeySet();
 
-	private final BackgroundTask upkeep = BackgroundTask.untilFinished("one-off-upkeep", INTERVAL, this::tidy).startIdle();
+	private final BackgroundTask upkeep = BackgroundTask.untilFinished("one-off-upkeep", INTERVAL, this::tidy)
+		.startIdle();
 
 	OneOffContainers(NodeName self, Engine host, RunRecords records, Clock clock) {
 		this.self = self;
@@ -75,11 +78,14 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 	}
 
 	/**
-	 * Takes over a new container, with the rights of the client, and starts a detached one.
+	 * Takes over a new container, with the rights of the client, and starts a detached
+	 * one.
 	 * @param run the record of a detached run, or {@code null}
-	 * @return a line with its id. For a client, keep-alives and a line about its end follow, and closing the response removes the container
+	 * @return a line with its id. For a client, keep-alives and a line about its end
+	 * follow, and closing the response removes the container
 	 */
-	EngineResponse open(String name, @Nullable RunRecord run, Function<EngineClient, TaskContainers.Created> create, RequestContext context) {
+	EngineResponse open(String name, @Nullable RunRecord run, Function<EngineClient, TaskContainers.Created> create,
+			RequestContext context) {
 		PermitPool.Permit permit = this.permits.acquire(context.caller());
 		RunOutput output = new RunOutput(() -> {
 			permit.close();
@@ -91,12 +97,14 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 		try {
 			EngineClient client = new EngineClient(this.host, context);
 			TaskContainers.Created created = create.apply(client);
-			output.add(Map.of("id", created.id(), "name", name, "dockerInstance", this.self.value(), "readOnly", created.readOnly()));
+			output.add(Map.of("id", created.id(), "name", name, "dockerInstance", this.self.value(), "readOnly",
+					created.readOnly()));
 			if (run != null) {
 				start(run.in(this.self, created.id()), client);
 				output.end(null);
 			}
-			return EngineResponse.ndjson(this.self, output.follow(), () -> output.end(null)).withHeader("X-Accel-Buffering", "no");
+			return EngineResponse.ndjson(this.self, output.follow(), () -> output.end(null))
+				.withHeader("X-Accel-Buffering", "no");
 		}
 		catch (RuntimeException ex) {
 			output.end(ex);
@@ -120,11 +128,13 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 	@Override
 	public void event(DaemonEvent event) {
 		String name = event.attributes().get(Labels.RUN);
-		if (name == null || !name.equals(event.attributes().get("name")) || !List.of("create", "kill", "die", "destroy").contains(event.action())) {
+		if (name == null || !name.equals(event.attributes().get("name"))
+				|| !List.of("create", "kill", "die", "destroy").contains(event.action())) {
 			return;
 		}
 		if (!event.action().equals("create")) {
-			Ending ending = this.endings.compute(name, (same, known) -> Objects.requireNonNullElse(known, Ending.UNSEEN).after(event));
+			Ending ending = this.endings.compute(name,
+					(same, known) -> Objects.requireNonNullElse(known, Ending.UNSEEN).after(event));
 			RunOutput client = this.inUse.get(name);
 			if (client != null && ending.exitCode() != null) {
 				client.add(ending);
@@ -138,32 +148,45 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 		EngineClient client = new EngineClient(this.host, RequestContext.ofNode());
 		Set<String> over = new HashSet<>(this.endings.keySet());
 		over.removeAll(this.inUse.keySet());
-		Concurrently.forEach(this.records.openOn(this.self).stream().filter((run) -> !this.inUse.containsKey(run.name())).toList(),
+		Concurrently.forEach(
+				this.records.openOn(this.self).stream().filter((run) -> !this.inUse.containsKey(run.name())).toList(),
 				(run) -> settle(run, client));
-		List<ContainerSummary> rows = client.list("label", Labels.RUN).stream()
+		List<ContainerSummary> rows = client.list("label", Labels.RUN)
+			.stream()
 			.filter((row) -> row.label(Labels.RUN).equals(row.name()) && !this.inUse.containsKey(row.name()))
 			.toList();
 		List<String> open = this.records.openOn(this.self).stream().map(RunRecord::name).toList();
 		Stream.concat(open.stream(), rows.stream().map(ContainerSummary::name)).forEach(over::remove);
 		over.forEach(this.endings::remove);
-		Concurrently.forEach(rows.stream().filter((row) -> !open.contains(row.name())).toList(), (row) -> remove(row, client));
+		Concurrently.forEach(rows.stream().filter((row) -> !open.contains(row.name())).toList(),
+				(row) -> remove(row, client));
 		return rows.isEmpty() && open.isEmpty();
 	}
 
 	private void settle(RunRecord run, EngineClient client) {
 		if (run.containerId().isEmpty()) {
-			this.records.end(run, RunRecord.State.FAILED, null, "it could not start, because " + this.self + " restarted at that moment");
+			this.records.end(run, RunRecord.State.FAILED, null,
+					"it could not start, because " + this.self + " restarted at that moment");
 			return;
 		}
 		ContainerDetails container = client.find(run.containerId());
 		Instant now = this.clock.instant();
 		if (container != null && container.hasProcess()) {
+			if (run.cause().isExceeded(container.startedAt(), now)) {
+				stop(container, client);
+			}
 			return;
 		}
 		Ending ending = this.endings.getOrDefault(run.name(), Ending.UNSEEN).withPast(run.containerId(), client, now);
 		RunRecord.Result result = ending.judge(container, now);
+		if (ending.interrupted() && container != null
+				&& run.cause().isExceeded(container.startedAt(), Instant.ofEpochMilli(result.time()))) {
+			result = new RunRecord.Result(result.state(), result.time(), result.exitCode(),
+					"it was stopped after its timeout of " + run.cause().timeout() + " s");
+		}
 		// the daemon shows an exit a moment before its event
-		if (result.state() != RunRecord.State.UNKNOWN || container == null || Math.abs(now.toEpochMilli() - result.time()) > INTERVAL.toMillis()) {
+		if (result.state() != RunRecord.State.UNKNOWN || container == null
+				|| Math.abs(now.toEpochMilli() - result.time()) > INTERVAL.toMillis()) {
 			this.records.put(run.ended(result));
 		}
 	}
@@ -175,7 +198,8 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 		}
 		ContainerDetails container = client.find(row.id());
 		// it can have been taken over since the list
-		if (container == null || this.inUse.containsKey(row.name()) || !container.status().equals(row.status()) || row.status().equals("removing")) {
+		if (container == null || this.inUse.containsKey(row.name()) || !container.status().equals(row.status())
+				|| row.status().equals("removing")) {
 			return;
 		}
 		if (container.hasProcess()) {

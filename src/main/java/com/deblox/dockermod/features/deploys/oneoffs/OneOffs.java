@@ -40,7 +40,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.modulith.NamedInterface;
 
-/** Sends the request for a one-off container to the nodes that do the work, and takes it there. */
+/**
+ * Sends the request for a one-off container to the nodes that do the work, and takes it
+ * there.
+ */
 @NamedInterface("runs")
 public final class OneOffs {
 
@@ -60,7 +63,8 @@ public final class OneOffs {
 
 	private final RunRecords records;
 
-	OneOffs(Cluster cluster, ProjectPlaces places, ProjectContainers containers, TaskContainers tasks, OneOffContainers own, DatabaseGuard guard, RunRecords records) {
+	OneOffs(Cluster cluster, ProjectPlaces places, ProjectContainers containers, TaskContainers tasks,
+			OneOffContainers own, DatabaseGuard guard, RunRecords records) {
 		this.cluster = cluster;
 		this.places = places;
 		this.containers = containers;
@@ -74,21 +78,37 @@ public final class OneOffs {
 		return String.join("-", project.name(), service, "run", RequestId.random().spanId());
 	}
 
-	/** Finds the replica to copy, or {@code null}, and refuses what cannot run beside it. */
+	/**
+	 * Finds the replica to copy, or {@code null}, and refuses what cannot run beside it.
+	 */
 	public @Nullable ContainerSummary findReplica(ProjectId project, OneOffCommand command, RequestContext context) {
 		ContainerSummary replica = this.containers.findDeployed(project, command.service(), context).orElse(null);
 		if (replica != null) {
 			command.checkBeside(replica);
 			Node host = this.cluster.node(ProjectContainers.nodeOf(replica).value());
-			if (host.lacks(Capability.TASKS) && (command.detach() || command.repair() || this.guard.hasDatabase(replica, context))) {
-				throw NodeCalls.older(host.name(), command.detach() ? "cannot detach" : "cannot protect the data of " + replica.name() + " from a one-off container");
+			if (host.lacks(Capability.TASKS)
+					&& (command.detach() || command.repair() || this.guard.hasDatabase(replica, context))) {
+				throw NodeCalls.older(host.name(), command.detach() ? "cannot detach"
+						: "cannot protect the data of " + replica.name() + " from a one-off container");
 			}
+		}
+		else if (command.command().isEmpty() && command.entrypoint() == null) {
+			this.records.of(project, command.service())
+				.stream()
+				.filter((run) -> run.result() == null && run.cause().schedule() != 0
+						&& this.places.isUp(new NodeName(run.node())))
+				.findFirst()
+				.ifPresent((run) -> {
+					throw new EngineException(ErrorCode.CONFLICT, null, "The schedule runs " + command.service()
+							+ " at the moment: wait for its end, or run 'docker stop " + run.name() + "'");
+				});
 		}
 		return replica;
 	}
 
 	/** Checks that a service can be run, and names the source of its settings. */
-	public Map<String, String> preview(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica, RequestContext context) {
+	public Map<String, String> preview(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica,
+			RequestContext context) {
 		if (replica != null) {
 			return Map.of("replica", replica.name(), "dockerInstance", ProjectContainers.nodeOf(replica).value());
 		}
@@ -98,20 +118,35 @@ public final class OneOffs {
 	}
 
 	/** Creates the container, and returns the lines of {@link OneOffContainers#open}. */
-	public EngineResponse open(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica, RequestContext context) {
-		Function<String, EngineResponse> create = (name) -> (replica == null) ? openTask(project, name, command, context)
-				: send(ProjectContainers.nodeOf(replica), ComposeVerb.ONE_OFF.path().with("name", name).with("replica", replica.id()), project, command, context);
+	public EngineResponse open(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica,
+			RequestContext context) {
+		Function<String, EngineResponse> create = (name) -> (replica == null)
+				? openTask(project, name, command, context)
+				: send(ProjectContainers.nodeOf(replica),
+						ComposeVerb.ONE_OFF.path().with("name", name).with("replica", replica.id()), project, command,
+						context);
 		if (!command.detach()) {
 			return create.apply(nameFor(project, command.service()));
 		}
 		// a wrong name must leave no record
 		preview(project, command, replica, context);
-		return this.records.start(project, command.service(), new RunRecord.Cause(context.caller().name()), this.cluster.self(), create);
+		return this.records.start(project, command.service(), new RunRecord.Cause(context.caller().name(), 0, 0, 0),
+				this.cluster.self(), create);
+	}
+
+	/** Starts the own command of a service, detached. A failure is also in its record. */
+	public void start(ProjectId project, String service, RunRecord.Cause cause, RequestContext context) {
+		OneOffCommand command = new OneOffCommand(service, List.of(), List.of(), null, null, null, false, true, false);
+		this.records
+			.start(project, service, cause, this.cluster.self(), (name) -> openTask(project, name, command, context))
+			.close();
 	}
 
 	private EngineResponse openTask(ProjectId project, String name, OneOffCommand command, RequestContext context) {
-		TaskContainers.Created created = JsonMapper.shared().readValue(
-				send(runnerOf(project, context), ComposeVerb.TASK.path().with("name", name), project, command, context).takeBody(), TaskContainers.Created.class);
+		TaskContainers.Created created = JsonMapper.shared()
+			.readValue(send(runnerOf(project, context), ComposeVerb.TASK.path().with("name", name), project, command,
+					context)
+				.takeBody(), TaskContainers.Created.class);
 		Node host = this.cluster.node(created.dockerInstance());
 		if (host.lacks(Capability.TASKS)) {
 			this.containers.client(context).removeWithVolumes(created.id());
@@ -130,46 +165,66 @@ public final class OneOffs {
 		return runner.name();
 	}
 
-	private EngineResponse send(NodeName node, DockerPath path, ProjectId project, OneOffCommand command, RequestContext context) {
+	private EngineResponse send(NodeName node, DockerPath path, ProjectId project, OneOffCommand command,
+			RequestContext context) {
 		// the create of a task can include a copy of its image
-		Duration silence = path.segments().equals(ComposeVerb.TASK.path().segments()) ? ComposeCalls.LIMIT : Duration.ofMinutes(3);
+		Duration silence = path.segments().equals(ComposeVerb.TASK.path().segments()) ? ComposeCalls.LIMIT
+				: Duration.ofMinutes(3);
 		return NodeCalls.send(this.cluster, node,
-				EngineRequest.of("POST", path.with("project", project.name()).with("home", project.node()), context, Deadline.whileActive(silence))
-					.withStreaming(StreamOptions.ANSWER).withBody(command.toBody()), LACK);
+				EngineRequest
+					.of("POST", path.with("project", project.name()).with("home", project.node()), context,
+							Deadline.whileActive(silence))
+					.withStreaming(StreamOptions.ANSWER)
+					.withBody(command.toBody()),
+				LACK);
 	}
 
 	/** Lists the detached runs of a project, the newest first. */
 	public List<ShownRun> list(ProjectId project) {
-		return this.records.of(project).stream().map((run) -> ShownRun.of(run, this.places.isUp(new NodeName(run.node())))).toList();
+		return this.records.of(project)
+			.stream()
+			.filter((run) -> run.state() != RunRecord.State.PAUSED)
+			.map((run) -> ShownRun.of(run, this.places.isUp(new NodeName(run.node()))))
+			.toList();
 	}
 
 	/** Answers a request of {@link #send}. An older node sends no name. */
-	public EngineResponse answer(ComposeVerb verb, ProjectId project, EngineRequest request) throws IOException, InterruptedException {
+	public EngineResponse answer(ComposeVerb verb, ProjectId project, EngineRequest request)
+			throws IOException, InterruptedException {
 		NodeName self = this.cluster.self();
 		OneOffCommand command = OneOffCommand.of(DockerFormat.readLeniently(request.body()));
 		String name = Objects.requireNonNullElse(request.path().parameter("name"), nameFor(project, command.service()));
 		try {
 			return switch (verb) {
-				case PREVIEW_TASK -> EngineResponse.json(self, this.tasks.read(project, command.service(), request.context()).images());
+				case PREVIEW_TASK ->
+					EngineResponse.json(self, this.tasks.read(project, command.service(), request.context()).images());
 				case TASK -> EngineResponse.json(self, this.tasks.create(project, name, command, request.context()));
 				default -> takeOver(project, name, command, request);
 			};
 		}
 		catch (DaemonError ex) {
-			throw new EngineException((ex.status() == ErrorCode.FORBIDDEN.status()) ? ErrorCode.FORBIDDEN : ErrorCode.CONFLICT, self,
+			throw new EngineException(
+					(ex.status() == ErrorCode.FORBIDDEN.status()) ? ErrorCode.FORBIDDEN : ErrorCode.CONFLICT, self,
 					self + " cannot run the one-off container: " + ex.getMessage(), ex);
 		}
 	}
 
 	private EngineResponse takeOver(ProjectId project, String name, OneOffCommand command, EngineRequest request) {
-		RunRecord run = !command.detach() ? null : this.records.find(project, name).filter((one) -> one.state() == RunRecord.State.STARTING)
-			.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, this.cluster.self(), this.cluster.self() + " has no record of this run: try again"));
+		RunRecord run = !command.detach() ? null
+				: this.records.find(project, name)
+					.filter((one) -> one.state() == RunRecord.State.STARTING)
+					.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, this.cluster.self(),
+							this.cluster.self() + " has no record of this run: try again"));
 		String replica = request.path().parameter("replica");
-		return this.own.open(name, run, (client) -> (replica != null) ? copy(client.inspect(replica), project, name, command, client)
-				: new TaskContainers.Created(client.inspect(name).id(), this.cluster.self().value(), request.path().values("readOnly")), request.context());
+		return this.own.open(name, run,
+				(client) -> (replica != null) ? copy(client.inspect(replica), project, name, command, client)
+						: new TaskContainers.Created(client.inspect(name).id(), this.cluster.self().value(),
+								request.path().values("readOnly")),
+				request.context());
 	}
 
-	private TaskContainers.Created copy(ContainerDetails replica, ProjectId project, String name, OneOffCommand command, EngineClient client) {
+	private TaskContainers.Created copy(ContainerDetails replica, ProjectId project, String name, OneOffCommand command,
+			EngineClient client) {
 		ContainerBuilder builder = new ContainerBuilder(client);
 		CreateRecord record = builder.describe(replica);
 		CopiedFiles files = builder.files(replica, record, (doubt) -> {

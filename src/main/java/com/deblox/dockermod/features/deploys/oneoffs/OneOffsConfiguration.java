@@ -20,12 +20,13 @@ class OneOffsConfiguration {
 
 	@Bean
 	RunRecords runRecords(DurableMaps maps, DeployHistory history, Clock clock) {
-		return new RunRecords(maps.open("compose-runs", RunRecord.class), (project) -> !history.of(project).isEmpty(), clock);
+		return new RunRecords(maps.open("compose-runs", RunRecord.class), (project) -> !history.of(project).isEmpty(),
+				clock);
 	}
 
 	@Bean
-	OneOffContainers oneOffContainers(NodeName self, @Qualifier("hostEngine") Engine host, RunRecords records, Clock clock,
-			DaemonMonitor monitor, DaemonSubscription events) {
+	OneOffContainers oneOffContainers(NodeName self, @Qualifier("hostEngine") Engine host, RunRecords records,
+			Clock clock, DaemonMonitor monitor, DaemonSubscription events) {
 		OneOffContainers containers = new OneOffContainers(self, host, records, clock);
 		monitor.addListener(containers);
 		events.addListener(containers);

@@ -26,7 +26,8 @@ record ReadOnlyMounts(ObjectNode settings) {
 	}
 
 	boolean reaches(String place) {
-		return writable().stream().anyMatch((mount) -> contains(place, mount.place()) || contains(mount.place(), place));
+		return writable().stream()
+			.anyMatch((mount) -> contains(place, mount.place()) || contains(mount.place(), place));
 	}
 
 	/**
@@ -34,9 +35,13 @@ record ReadOnlyMounts(ObjectNode settings) {
 	 * @return the paths in the new container that have become read-only
 	 */
 	List<String> protect(ContainerDetails other, MountPoint data) {
-		String subpath = other.settings().mounts().stream()
+		String subpath = other.settings()
+			.mounts()
+			.stream()
 			.filter((mount) -> UnixPaths.clean(mount.target()).equals(data.destination()))
-			.map(MountRequest::subpath).findFirst().orElse("");
+			.map(MountRequest::subpath)
+			.findFirst()
+			.orElse("");
 		String place = UnixPaths.clean(data.sourceInSpec() + "/" + subpath);
 		List<String> paths = new ArrayList<>();
 		for (Mount mount : writable()) {
@@ -49,7 +54,9 @@ record ReadOnlyMounts(ObjectNode settings) {
 				cover(paths.getLast(), data, subpath);
 			}
 		}
-		if (new HostConfig(this.settings).volumesFrom().stream().map((from) -> from.split(":", 2)[0])
+		if (new HostConfig(this.settings).volumesFrom()
+			.stream()
+			.map((from) -> from.split(":", 2)[0])
 			.anyMatch(List.of(other.id(), other.name())::contains)) {
 			paths.add(data.destination());
 			cover(data.destination(), data, subpath);
@@ -60,8 +67,12 @@ record ReadOnlyMounts(ObjectNode settings) {
 	/** Mounts the data read-only at a path, unless that has a mount of its own. */
 	private void cover(String target, MountPoint data, String subpath) {
 		if (all().stream().noneMatch((mount) -> mount.target().equals(target))) {
-			ObjectNode mount = this.settings.withArrayProperty("Mounts").addObject()
-				.put("Type", data.type()).put("Source", data.sourceInSpec()).put("Target", target).put("ReadOnly", true);
+			ObjectNode mount = this.settings.withArrayProperty("Mounts")
+				.addObject()
+				.put("Type", data.type())
+				.put("Source", data.sourceInSpec())
+				.put("Target", target)
+				.put("ReadOnly", true);
 			if (!subpath.isEmpty()) {
 				mount.putObject("VolumeOptions").put("Subpath", subpath);
 			}
@@ -80,18 +91,22 @@ record ReadOnlyMounts(ObjectNode settings) {
 		HostConfig view = new HostConfig(this.settings);
 		List<String> binds = view.binds();
 		return Stream.concat(IntStream.range(0, binds.size()).mapToObj((i) -> ofBind(i, binds.get(i))),
-				view.mounts().stream().map((mount) -> new Mount(UnixPaths.clean(mount.source() + "/" + mount.subpath()),
-						UnixPaths.clean(mount.target()), !mount.isReadOnly() && !mount.source().isEmpty(),
-						() -> mount.json().asObject().put("ReadOnly", true))))
+				view.mounts()
+					.stream()
+					.map((mount) -> new Mount(UnixPaths.clean(mount.source() + "/" + mount.subpath()),
+							UnixPaths.clean(mount.target()), !mount.isReadOnly() && !mount.source().isEmpty(),
+							() -> mount.json().asObject().put("ReadOnly", true))))
 			.toList();
 	}
 
 	private Mount ofBind(int index, String bind) {
 		String[] parts = (bind + "::").split(":", -1);
 		List<String> options = List.of(parts[2].split(",", -1));
-		String readOnly = Stream.concat(Stream.of("ro"), options.stream().filter((one) -> !one.isEmpty() && !one.equals("rw")))
+		String readOnly = Stream
+			.concat(Stream.of("ro"), options.stream().filter((one) -> !one.isEmpty() && !one.equals("rw")))
 			.collect(Collectors.joining(",", parts[0] + ":" + parts[1] + ":", ""));
-		return new Mount(UnixPaths.clean(parts[0]), UnixPaths.clean(parts[1]), !parts[1].isEmpty() && !options.contains("ro"),
+		return new Mount(UnixPaths.clean(parts[0]), UnixPaths.clean(parts[1]),
+				!parts[1].isEmpty() && !options.contains("ro"),
 				() -> this.settings.withArrayProperty("Binds").set(index, readOnly));
 	}
 

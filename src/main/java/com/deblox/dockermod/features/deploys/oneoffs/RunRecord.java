@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys.oneoffs;
 
+import java.time.Instant;
 import java.util.Locale;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -22,8 +23,8 @@ import org.springframework.modulith.NamedInterface;
  */
 @NamedInterface("runs")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RunRecord(ProjectId project, String service, String name, long number, Cause cause, long started, String node,
-		String containerId, @Nullable Result result, long changed) implements DurableMap.Value {
+public record RunRecord(ProjectId project, String service, String name, long number, Cause cause, long started,
+		String node, String containerId, @Nullable Result result, long changed) implements DurableMap.Value {
 
 	static String prefixOf(ProjectId project) {
 		return project.owner() + "/" + project.name() + "/";
@@ -35,16 +36,19 @@ public record RunRecord(ProjectId project, String service, String name, long num
 	}
 
 	public State state() {
-		return (this.result != null) ? this.result.state() : this.containerId.isEmpty() ? State.STARTING : State.RUNNING;
+		return (this.result != null) ? this.result.state()
+				: this.containerId.isEmpty() ? State.STARTING : State.RUNNING;
 	}
 
 	/** A change outranks only the record that it has seen. */
 	RunRecord in(NodeName host, String containerId) {
-		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, host.value(), containerId, null, this.changed + 2);
+		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, host.value(),
+				containerId, null, this.changed + 2);
 	}
 
 	RunRecord ended(Result result) {
-		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, this.node, this.containerId, result, this.changed + 1);
+		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, this.node,
+				this.containerId, result, this.changed + 1);
 	}
 
 	/** How far a run is, or how it has ended. */
@@ -54,6 +58,15 @@ public record RunRecord(ProjectId project, String service, String name, long num
 
 		/** It may have been stopped before its work was done. */
 		UNKNOWN,
+
+		/** No node could start it in time. */
+		MISSED,
+
+		/** The run before it had not ended. */
+		SKIPPED,
+
+		/** Its project was stopped. No client sees it. */
+		PAUSED,
 
 		/** Its project was removed. No client sees it. */
 		FORGOTTEN;
@@ -68,8 +81,17 @@ public record RunRecord(ProjectId project, String service, String name, long num
 	 * Who has asked for a run.
 	 *
 	 * @param by the name of the user
+	 * @param schedule the time since which its schedule counts, or 0 without a schedule
+	 * @param due the time of that schedule for which it runs
+	 * @param timeout the seconds after which its host stops it, or 0
 	 */
-	public record Cause(String by) {
+	public record Cause(String by, long schedule, long due, long timeout) {
+
+		/** Whether a run that began at some time has used up its time at another. */
+		boolean isExceeded(String began, Instant time) {
+			return this.timeout > 0 && !time.isBefore(Instant.parse(began).plusSeconds(this.timeout));
+		}
+
 	}
 
 	/**

@@ -61,35 +61,50 @@ public final class RunRecords implements ProjectRecords {
 		if (result.state() == RunRecord.State.FORGOTTEN) {
 			return result.time() < this.clock.millis() - DELETION_KEPT.toMillis();
 		}
-		List<RunRecord> newer = of(run.project(), run.service()).stream().takeWhile((other) -> other.number() > run.number()).toList();
-		return newer.size() >= KEPT;
+		List<RunRecord> newer = of(run.project(), run.service()).stream()
+			.takeWhile((other) -> other.number() > run.number())
+			.toList();
+		// the last scheduled one keeps its time from running again
+		boolean isNeeded = run.cause().schedule() != 0
+				&& newer.stream().allMatch((other) -> other.cause().schedule() == 0);
+		return !isNeeded && (result.state() == RunRecord.State.PAUSED
+				|| newer.stream().filter((other) -> other.state() != RunRecord.State.PAUSED).count() >= KEPT);
 	}
 
 	private Collection<RunRecord> below(String prefix) {
 		return this.map.copy().all().subMap(prefix, prefix + Character.MAX_VALUE).values();
 	}
 
-	/** Returns the runs of a project, also those at its former homes, the newest first. */
+	/**
+	 * Returns the runs of a project, also those at its former homes, the newest first.
+	 */
 	public List<RunRecord> of(ProjectId project) {
 		return below(RunRecord.prefixOf(project)).stream()
-			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN && (run.project().equals(project) || !this.isDeployed.test(run.project())
-					|| !this.isDeployed.test(project)))
+			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN && (run.project().equals(project)
+					|| !this.isDeployed.test(run.project()) || !this.isDeployed.test(project)))
 			.sorted(Comparator.comparingLong(RunRecord::started).reversed())
 			.toList();
 	}
 
 	public List<RunRecord> of(ProjectId project, String service) {
-		return of(project).stream().filter((run) -> run.service().equals(service))
-			.sorted(Comparator.comparingLong(RunRecord::number).reversed()).toList();
+		return of(project).stream()
+			.filter((run) -> run.service().equals(service))
+			.sorted(Comparator.comparingLong(RunRecord::number).reversed())
+			.toList();
 	}
 
 	Optional<RunRecord> find(ProjectId project, String name) {
 		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project) + name));
 	}
 
-	/** Returns the runs of a node that have not ended, but for those that it is starting. */
+	/**
+	 * Returns the runs of a node that have not ended, but for those that it is starting.
+	 */
 	List<RunRecord> openOn(NodeName node) {
-		return this.map.copy().all().values().stream()
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
 			.filter((run) -> run.result() == null && run.node().equals(node.value())
 					&& !(run.containerId().isEmpty() && this.starting.contains(run.name())))
 			.toList();
@@ -100,14 +115,18 @@ public final class RunRecords implements ProjectRecords {
 	 * @param start gets the name for the container
 	 */
 	<T> T start(ProjectId project, String service, RunRecord.Cause cause, NodeName self, Function<String, T> start) {
-		if (!project.owner().isEmpty() && below(project.owner() + "/").stream().filter((run) -> run.state() != RunRecord.State.FORGOTTEN).count() >= MOST_OF_USER) {
-			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps " + MOST_OF_USER + " runs for one user: remove a project wholly that you no longer need");
+		if (!project.owner().isEmpty() && below(project.owner() + "/").stream()
+			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN)
+			.count() >= MOST_OF_USER) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps " + MOST_OF_USER
+					+ " runs for one user: remove a project wholly that you no longer need");
 		}
 		RunRecord run = next(project, service, cause, self);
 		this.starting.add(run.name());
 		try {
 			if (!this.map.put(run) && this.map.isStored()) {
-				throw new EngineException(ErrorCode.INTERNAL, self, "The run needs a record, and " + self + " " + this.map.failure());
+				throw new EngineException(ErrorCode.INTERNAL, self,
+						"The run needs a record, and " + self + " " + this.map.failure());
 			}
 			return start.apply(run.name());
 		}
@@ -121,10 +140,22 @@ public final class RunRecords implements ProjectRecords {
 		}
 	}
 
+	/** Records a time of a schedule for which no container starts. */
+	public void omit(ProjectId project, String service, RunRecord.Cause cause, NodeName self, RunRecord.State state,
+			String reason) {
+		end(next(project, service, cause, self), state, null, reason);
+	}
+
+	/** Reads the records whose news are still on their way. Blocks. */
+	public void refresh() {
+		this.map.refresh();
+	}
+
 	private RunRecord next(ProjectId project, String service, RunRecord.Cause cause, NodeName self) {
 		long number = 1 + of(project, service).stream().mapToLong(RunRecord::number).max().orElse(0);
 		long now = this.clock.millis();
-		return new RunRecord(project, service, OneOffs.nameFor(project, service), number, cause, now, self.value(), "", null, now);
+		return new RunRecord(project, service, OneOffs.nameFor(project, service), number, cause, now, self.value(), "",
+				null, now);
 	}
 
 	void put(RunRecord run) {
@@ -132,11 +163,12 @@ public final class RunRecords implements ProjectRecords {
 	}
 
 	void end(RunRecord run, RunRecord.State state, @Nullable Integer exitCode, String reason) {
-		put(run.ended(new RunRecord.Result(state, this.clock.millis(), exitCode, reason.substring(0, Math.min(reason.length(), LONGEST_REASON)))));
+		put(run.ended(new RunRecord.Result(state, this.clock.millis(), exitCode,
+				reason.substring(0, Math.min(reason.length(), LONGEST_REASON)))));
 	}
 
 	@Override
-public void purge(ProjectId project) {
+	public void purge(ProjectId project) {
 		RunRecord.Result forgotten = new RunRecord.Result(RunRecord.State.FORGOTTEN, this.clock.millis(), null, "");
 		// twice, to outrank the end that a host may be writing
 		List.copyOf(below(RunRecord.prefixOf(project))).forEach((run) -> put(run.ended(forgotten).ended(forgotten)));

@@ -14,10 +14,14 @@ public record ShownRun(String service, String name, String by, String state, Str
 	public static ShownRun of(RunRecord run, boolean isHostUp) {
 		RunRecord.Result result = run.result();
 		boolean isKnown = result != null || isHostUp;
-		return new ShownRun(run.service(), run.name(), run.cause().by(), (isKnown ? run.state() : RunRecord.State.UNKNOWN).word(),
-				Instant.ofEpochMilli(run.started()).toString(), (result != null) ? Instant.ofEpochMilli(result.time()).toString() : null,
-				(result != null) ? result.exitCode() : null, (result != null) ? result.reason() : isKnown ? "" : run.node() + " is unavailable",
-				run.node(), run.containerId());
+		return new ShownRun(run.service(), run.name(), run.cause().by(),
+				(isKnown ? run.state() : RunRecord.State.UNKNOWN).word(),
+				Instant.ofEpochMilli((run.state() == RunRecord.State.MISSED) ? run.cause().due() : run.started())
+					.toString(),
+				(result != null) ? Instant.ofEpochMilli(result.time()).toString() : null,
+				(result != null) ? result.exitCode() : null,
+				(result != null) ? result.reason() : isKnown ? "" : run.node() + " is unavailable", run.node(),
+				run.containerId());
 	}
 
 }

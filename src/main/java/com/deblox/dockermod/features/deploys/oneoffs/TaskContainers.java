@@ -37,7 +37,8 @@ record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes vol
 	private static final String SERVICE = "service:";
 
 	/** Returns a model that has only the service. */
-	ComposeModel read(ProjectId project, String service, RequestContext context) throws IOException, InterruptedException {
+	ComposeModel read(ProjectId project, String service, RequestContext context)
+			throws IOException, InterruptedException {
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
 		if (last != null) {
 			ComposeModel model = this.checker.readService(project, last.layout(), last.files(), service, context);
@@ -51,34 +52,41 @@ record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes vol
 		StoredProject stored = this.files.stored(project);
 		if (stored == null) {
 			Set<String> others = this.containers.list(project, context).keySet();
-			throw new EngineException(ErrorCode.NOT_FOUND, null, "The project " + project.name()
-					+ " has no container of the service " + BadRequests.shown(service) + " on an available host: deploy it"
-					+ (others.isEmpty() ? "" : ", or name one of " + String.join(", ", others)));
+			throw new EngineException(ErrorCode.NOT_FOUND, null,
+					"The project " + project.name() + " has no container of the service " + BadRequests.shown(service)
+							+ " on an available host: deploy it"
+							+ (others.isEmpty() ? "" : ", or name one of " + String.join(", ", others)));
 		}
 		return this.checker.readService(project, stored.layout(), stored.files(), service, context);
 	}
 
-	Created create(ProjectId project, String name, OneOffCommand command, RequestContext context) throws IOException, InterruptedException {
+	Created create(ProjectId project, String name, OneOffCommand command, RequestContext context)
+			throws IOException, InterruptedException {
 		ComposeModel model = read(project, command.service(), context);
 		ObjectNode service = model.entry("services", command.service()).asObject();
 		standAlone(service, project, context);
 		service.putIfAbsent("image", service.stringNode(model.imageOf(command.service())));
-		this.volumes.fill(project, model.files().stream().filter((file) -> file.isPortable() || this.files.isHome(project)).toList(), context);
+		this.volumes.fill(project,
+				model.files().stream().filter((file) -> file.isPortable() || this.files.isHome(project)).toList(),
+				context);
 		ImageDetails image = this.images.find(model.imageOf(command.service()), context);
 		TaskGate gate = new TaskGate((spec) -> {
 			command.applyTo(spec, name, image.config());
 			return this.guard.protect(spec, project, command, context);
 		});
 		try {
-			this.compose.call(model.command("run", "--detach", "--no-deps", "-T", "--interactive=false", "--name=" + name, "--", command.service()),
+			this.compose.call(
+					model.command("run", "--detach", "--no-deps", "-T", "--interactive=false", "--name=" + name, "--",
+							command.service()),
 					context.caller(), (next) -> gate.apply(this.containers.namingHosts(next)), (line) -> {
 					});
 			return gate.created().orElseThrow();
 		}
 		catch (ComposeFailure ex) {
 			gate.created().ifPresent((left) -> this.containers.client(context).removeWithVolumes(left.id()));
-			throw new EngineException(ErrorCode.CONFLICT, null, "The service " + command.service() + " gets no container: "
-					+ this.checker.concealer(project).apply(String.valueOf(ex.getMessage())), ex);
+			throw new EngineException(ErrorCode.CONFLICT, null, "The service " + command.service()
+					+ " gets no container: " + this.checker.concealer(project).apply(String.valueOf(ex.getMessage())),
+					ex);
 		}
 	}
 
@@ -98,11 +106,15 @@ record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes vol
 		service.remove("volumes_from");
 		for (String source : sources) {
 			String other = source.split(":", 2)[0];
-			service.withArrayProperty("volumes_from").add(other.equals("container") ? source
-					: "container:" + container.apply(other) + source.substring(other.length()));
+			service.withArrayProperty("volumes_from")
+				.add(other.equals("container") ? source
+						: "container:" + container.apply(other) + source.substring(other.length()));
 		}
-		DockerFormat.texts(service.path("links")).stream().map((link) -> link.split(":", 2))
-			.forEach((link) -> service.withArrayProperty("external_links").add(container.apply(link[0]) + ":" + link[link.length - 1]));
+		DockerFormat.texts(service.path("links"))
+			.stream()
+			.map((link) -> link.split(":", 2))
+			.forEach((link) -> service.withArrayProperty("external_links")
+				.add(container.apply(link[0]) + ":" + link[link.length - 1]));
 		if (service.has("build") || !DeployImages.allowsPull(service)) {
 			service.put("pull_policy", "never");
 		}
@@ -110,7 +122,8 @@ record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes vol
 	}
 
 	/**
-	 * A one-off container that has not started. Clients and other versions read these names.
+	 * A one-off container that has not started. Clients and other versions read these
+	 * names.
 	 *
 	 * @param readOnly the paths that it cannot write, because they belong to a database
 	 */

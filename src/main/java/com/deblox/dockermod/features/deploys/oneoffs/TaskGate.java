@@ -47,9 +47,11 @@ final class TaskGate implements UnaryOperator<Engine> {
 	public Engine apply(Engine next) {
 		return (request) -> switch (request.operation().name()) {
 			case "POST /containers/create" -> create(request, next);
-			case "POST /containers/{id}/start" -> EngineResponse.of(new NodeName(created().orElseThrow().dockerInstance()), NO_CONTENT, Map.of(), new byte[0]);
+			case "POST /containers/{id}/start" -> EngineResponse
+				.of(new NodeName(created().orElseThrow().dockerInstance()), NO_CONTENT, Map.of(), new byte[0]);
 			default -> {
-				if (request.method().equals("DELETE") || List.of("stop", "disconnect").contains(request.path().segments().getLast())) {
+				if (request.method().equals("DELETE")
+						|| List.of("stop", "disconnect").contains(request.path().segments().getLast())) {
 					throw new EngineException(ErrorCode.CONFLICT, null,
 							"A network or a volume differs from the deployed files: deploy the project");
 				}
@@ -63,7 +65,8 @@ final class TaskGate implements UnaryOperator<Engine> {
 		ObjectNode kept = spec.withObjectProperty("Labels").deepCopy().retain(OF_CREATE);
 		List<String> readOnly = this.change.apply(spec);
 		spec.withObjectProperty("Labels").setAll(kept);
-		NodeResponse.Answered response = NodeResponse.Answered.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
+		NodeResponse.Answered response = NodeResponse.Answered
+			.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 		String id = response.createdId();
 		if (id != null) {
 			this.created = new TaskContainers.Created(id, response.node().value(), readOnly);

@@ -56,7 +56,8 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 			return plan;
 		}
 		plan.stream()
-			.filter((step) -> step.is(Action.CREATE, Action.RECREATE))
+			.filter((step) -> step.is(Action.CREATE, Action.RECREATE)
+					|| goal.model().service(step.service()).isScheduled())
 			.forEach((step) -> checkRights(goal, step.service(), images.apply(goal.model().imageOf(step.service())),
 					context));
 		String owner = goal.project().owner();

@@ -74,7 +74,8 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		for (DeployStep step : run.plan()
 			.steps()
 			.stream()
-			.filter((one) -> one.containers() > 0 && !one.is(DeployStep.Action.WAIT))
+			.filter((one) -> (one.containers() > 0 || model.service(one.service()).isScheduled())
+					&& !one.is(DeployStep.Action.WAIT))
 			.toList()) {
 			JsonNode service = model.entry("services", step.service());
 			Stream<String> others = ServiceChanges.otherImages(model, model.service(step.service()));
@@ -89,8 +90,8 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		wanted.entrySet()
 			.stream()
 			.gather(Gatherers.windowFixed(AT_ONCE))
-			.forEach((some) -> Concurrently.forEach(some,
-					(one) -> notingNew(one.getKey().name(), pulled, () -> pull(run, one.getKey(), one.getValue(), () -> adviceAfterFailure(run, one.getKey())))));
+			.forEach((some) -> Concurrently.forEach(some, (one) -> notingNew(one.getKey().name(), pulled,
+					() -> pull(run, one.getKey(), one.getValue(), () -> adviceAfterFailure(run, one.getKey())))));
 		pullTasks(run, found, pulled);
 		return !wanted.isEmpty();
 	}
@@ -100,14 +101,17 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 	 * without them, so a failure is only a warning.
 	 */
 	private void pullTasks(DeployRun run, Function<String, ImageDetails> found, Consumer<Deploy.Image> pulled) {
-		Set<String> done = run.model().allServices().filter((service) -> service.replicas() > 0)
+		Set<String> done = run.model()
+			.allServices()
+			.filter((service) -> service.replicas() > 0 || service.isScheduled())
 			.map((service) -> ImageReference.asListed(run.model().imageOf(service.name())))
 			.collect(Collectors.toCollection(HashSet::new));
 		run.model().tasks().forEach((name, model) -> {
 			ComposeService service = model.service(name);
 			Wanted image = new Wanted(model.imageOf(name), model.platformOf(service.json()));
 			try {
-				if (done.add(ImageReference.asListed(image.name())) && isOutdated(run, service, found.apply(image.name()))) {
+				if (done.add(ImageReference.asListed(image.name()))
+						&& isOutdated(run, service, found.apply(image.name()))) {
 					notingNew(image.name(), pulled, () -> pull(run, image, List.of(), () -> ""));
 				}
 			}
@@ -192,8 +196,8 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			.toList();
 		for (NodeResponse failure : failures) {
 			if (failures.size() == hosts.size() || used.contains(failure.node())) {
-				throw new DeployFailure(failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage()
-						+ advice.get());
+				throw new DeployFailure(
+						failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage() + advice.get());
 			}
 		}
 		if (isPartial(image, hosts)) {

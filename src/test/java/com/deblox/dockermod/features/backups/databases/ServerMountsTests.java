@@ -20,11 +20,20 @@ class ServerMountsTests {
 	@ParameterizedTest
 	@CsvSource({ "PGDATA=/data/18,/other,'',false,2", "A=1,/other,mariadb:/data,false,2", "A=1,/data,'',true,2",
 			"A=1,/data,'',false,0", "A=1,/data,sqlite:/data/a.db,true,0", "A=1,/other,wrong,true,0" })
-	void findKnowsADatabaseByItsImageOrItsLabel(String variable, String volume, String label, boolean isCopied, int found) {
-		JsonNode json = JsonMapper.shared().valueToTree(Map.of("Id", "1", "Config",
-				Map.of("Env", List.of(variable), "Volumes", Map.of(volume, Map.of()), "Labels", Map.of(Labels.BACKUP, label)), "Mounts",
-				Stream.of("/data", "/data/wal", "/uploads").map((path) -> Map.of("Type", "volume", "RW", true, "Destination", path)).toList()));
-		assertThat(new ServerMounts().find(new ContainerDetails(json), new ImageDetails(json), isCopied)).map(MountPoint::destination).hasSize(found).doesNotContain("/uploads");
+	void findKnowsADatabaseByItsImageOrItsLabel(String variable, String volume, String label, boolean isCopied,
+			int found) {
+		JsonNode json = JsonMapper.shared()
+			.valueToTree(Map.of("Id", "1", "Config",
+					Map.of("Env", List.of(variable), "Volumes", Map.of(volume, Map.of()), "Labels",
+							Map.of(Labels.BACKUP, label)),
+					"Mounts",
+					Stream.of("/data", "/data/wal", "/uploads")
+						.map((path) -> Map.of("Type", "volume", "RW", true, "Destination", path))
+						.toList()));
+		assertThat(new ServerMounts().find(new ContainerDetails(json), new ImageDetails(json), isCopied))
+			.map(MountPoint::destination)
+			.hasSize(found)
+			.doesNotContain("/uploads");
 	}
 
 }

@@ -1,0 +1,54 @@
+package com.deblox.dockermod.features.deploys.extensions;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The schedule of a service, as a deploy stores it. Other versions read these names.
+ *
+ * @param cron the value of its label
+ * @param timeout a duration as in compose, or an empty string
+ * @param failsOver whether another host stands in for a lost home
+ * @param standalone whether its project has no service that keeps running
+ * @param since the time from which the service has had these times, in milliseconds since
+ * 1970
+ */
+public record Schedule(String cron, String zone, String timeout, boolean failsOver, boolean standalone, long since) {
+
+	private static final String NEVER = "never";
+
+	/**
+	 * Reads the schedules of a project by their services, without a check of their times.
+	 * @param before those of its last deploy
+	 */
+	public static Map<String, Schedule> allOf(ComposeModel model, Map<String, Schedule> before, long now) {
+		boolean standalone = model.allServices()
+			.allMatch((service) -> service.replicas() == 0 || model.isNeeded(service.name(), Dependency.COMPLETED));
+		Map<String, Schedule> all = new TreeMap<>();
+		model.allServices().filter(ComposeService::isScheduled).forEach((service) -> {
+			String cron = service.label(Labels.SCHEDULE).strip();
+			String zone = service.labels().getOrDefault(Labels.SCHEDULE_ZONE, "UTC");
+			Schedule had = before.get(service.name());
+			if (!cron.equals(NEVER)) {
+				all.put(service.name(),
+						new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), failsOver(service), standalone,
+								(had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now));
+			}
+		});
+		return all;
+	}
+
+	private static boolean failsOver(ComposeService service) {
+		return ReschedulePolicy.askedIn(JsonMapper.shared()
+			.valueToTree(Map.of("Labels", service.labels(), "Env",
+					service.environment().keySet()))) == ReschedulePolicy.AVAILABLE;
+	}
+
+}

@@ -1,0 +1,95 @@
+package com.deblox.dockermod.features.schedules;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ReplicaTrait;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.extensions.NextRuns;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+/** The scheduled services of all projects. It answers from memory, on any node. */
+record Jobs(ProjectCatalog catalog, RunRecords records, Nodes nodes, Clock clock) implements NextRuns, ProblemSource {
+
+	Stream<Job> all() {
+		return this.catalog.schedules()
+			.entrySet()
+			.stream()
+			.flatMap((project) -> project.getValue()
+				.entrySet()
+				.stream()
+				.map((one) -> new Job(project.getKey(), one.getKey(), one.getValue(),
+						this.records.of(project.getKey(), one.getKey()))));
+	}
+
+	/** Whether none of the project's replicas runs. */
+	boolean isStopped(Job job) {
+		return !job.schedule().standalone() && this.catalog.indexed(job.project())
+			.stream()
+			.noneMatch((entry) -> (entry.isRunning() || entry.state().equals("restarting"))
+					&& Stream.ofNullable(ReplicaTrait.of(entry))
+						.noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)));
+	}
+
+	/**
+	 * Names a run that has not ended. One on a lost host counts, unless the job fails
+	 * over.
+	 */
+	@Nullable String findRunning(Job job) {
+		Predicate<NodeName> counts = (host) -> !this.nodes.isGone(host)
+				&& (!job.schedule().failsOver() || this.nodes.up().contains(host));
+		return Stream
+			.concat(job.runs()
+				.stream()
+				.filter((run) -> run.result() == null && counts.test(new NodeName(run.node())))
+				.map(RunRecord::name),
+					this.catalog.indexed(job.project())
+						.stream()
+						.filter((entry) -> entry.isRunning() && job.service().equals(entry.labels().get(Labels.SERVICE))
+								&& counts.test(entry.node()))
+						.map(ContainerEntry::name))
+			.findFirst()
+			.orElse(null);
+	}
+
+	@Override
+	public List<Next> of(ProjectId project) {
+		return all().filter((job) -> job.project().equals(project))
+			.map((job) -> new Next(job.service(), job.schedule().cron(), job.schedule().zone(),
+					isStopped(job) ? null : job.next().map(Instant::toString).orElse(null)))
+			.toList();
+	}
+
+	@Override
+	public List<Problem> problems() {
+		Map<ProjectId, List<Job.Trouble>> found = new HashMap<>();
+		all().forEach((job) -> job.findTrouble(this.clock.instant(), () -> isStopped(job))
+			.ifPresent((trouble) -> found.computeIfAbsent(job.project(), (project) -> new ArrayList<>()).add(trouble)));
+		return found.entrySet().stream().map((one) -> describe(one.getKey(), one.getValue())).toList();
+	}
+
+	private static Problem describe(ProjectId project, List<Job.Trouble> troubles) {
+		return Problem.of(Problem.Kind.JOB_FAILED, new NodeName(project.node()),
+				project.name() + " on " + project.node(), project.owner(), troubles.getFirst().since(),
+				troubles.stream().map(Job.Trouble::reason).collect(Collectors.joining("; ")) + ". 'dockermod status -p "
+						+ project.name() + "' shows the runs",
+				troubles.stream().map(Job.Trouble::detail).collect(Collectors.joining("\n")));
+	}
+
+}

@@ -1,0 +1,19 @@
+package com.deblox.dockermod.features.schedules;
+
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@Import({ Jobs.class, ScheduleCheck.class })
+class SchedulesConfiguration {
+
+	@Bean
+	Scheduler scheduler(Jobs jobs, OneOffs oneOffs, Holds holds) {
+		return new Scheduler(jobs, oneOffs, holds, Thread.ofVirtual().name("scheduled-start")::start).start();
+	}
+
+}

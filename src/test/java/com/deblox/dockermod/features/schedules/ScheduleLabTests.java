@@ -1,0 +1,125 @@
+package com.deblox.dockermod.features.schedules;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.function.Predicate;
+
+import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** A label runs a service each minute. */
+class ScheduleLabTests extends LabTests {
+
+	@TempDir
+	Path folder;
+
+	private LabNode client = node1;
+
+	@AfterEach
+	void clean() {
+		repair();
+
+		shop().clean();
+	}
+
+	private DeployLab shop() {
+		return new DeployLab(this.folder.resolve("shop"), this.client);
+	}
+
+	private void write(String jobs) throws IOException {
+		shop().write("compose.yaml", "services:\n  web:\n    WEB\n    environment: {V: replica}\n" + jobs);
+	}
+
+	private JsonNode runs() {
+		return this.client.send("GET", "/cluster/projects/shop/runs").json();
+	}
+
+	private JsonNode awaitRun(String service, String state, String hosts) {
+		Predicate<JsonNode> matches = (run) -> run.path("service").asString().equals(service)
+				&& run.path("state").asString().equals(state) && run.path("dockerInstance").asString().matches(hosts);
+		await(150).untilAsserted(() -> assertThat(runs().path("runs").valueStream()).anyMatch(matches));
+		return runs().path("runs").valueStream().filter(matches).findFirst().orElseThrow();
+	}
+
+	@Test
+	void scheduleOfAUserRunsAndReportsItsFailure() throws IOException {
+		this.client = new LabNode("node1", node1.uri(), Person.of(node1, this.folder, "ann", "user").token());
+		write("  report: {image: busybox, labels: {dockermod.schedule: 0 3 30 2 *}}");
+		assertThat(shop().tryDeploy().err()).contains("name a day that exists");
+		write("""
+				  report: {image: busybox, profiles: [jobs], command: wget -qO- web, labels: {dockermod.schedule: '* * * * *'}}
+				  slow:
+				    image: busybox
+				    restart: always
+				    command: [sh, -c, 'trap "exit 0" TERM; sleep 1000 & wait']
+				    labels: {dockermod.schedule: '* * * * *', dockermod.schedule.timeout: 1s, dockermod.schedule.timezone: Asia/Tokyo}
+				""");
+		assertThat(shop().deploy("--on", "node3")).contains("The next run of report", "(Asia/Tokyo)")
+			.doesNotContain("shop-slow-1");
+		String name = awaitRun("report", "succeeded", "node3").path("name").asString();
+		assertThat(awaitRun("slow", "failed", "node3").path("reason").asString()).contains("timeout");
+		assertThat(Dockermod.run(this.client, "problems").out()).contains("the last run of slow has failed");
+
+		DeployLab.docker("stop", "shop-web-1");
+		await(30).untilAsserted(() -> assertThat(runs().path("schedules").valueStream()).hasSize(2)
+			.noneMatch((one) -> one.has("next")));
+		shop().run("projects", "remove", "shop");
+		assertThat(runs().path("schedules").valueStream()).isEmpty();
+		assertThat(shop().run("logs", name)).contains("replica");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void scheduleFollowsItsProjectWithItsImageAndItsVolume() throws IOException {
+		shop().write("job/Dockerfile", "FROM busybox\nCMD cat /data/row\n");
+		write("""
+				  count: {build: job, volumes: ['data:/data'], labels: {dockermod.schedule: '* * * * *'}}
+				volumes: {data: }
+				""");
+		shop().deploy("--from-checkout", "--on", "node1");
+		shop().run("run", "-p", "shop", "-d", "count", "touch", "/data/row");
+		awaitRun("count", "succeeded", "node1");
+		String archive = this.folder.resolve("shop.tar").toString();
+		// a run can be in the way
+		await(60).untilAsserted(() -> shop().run("move", "shop", "node2"));
+		assertThat(runs().path("schedules").findValuesAsString("next")).hasSize(1);
+		shop().run("backup", "shop", "--live", "-o", archive);
+		shop().run("restore", archive, "--as", "copy");
+		assertThat(DeployLab.names()).filteredOn((name) -> name.startsWith("copy")).containsExactly("copy-web-1");
+		assertThat(node1.send("GET", "/cluster/projects/copy/runs").json().path("schedules").valueStream()).isEmpty();
+		shop().clean();
+		Lab.NODES.forEach((home) -> node1.send("DELETE", "/cluster/projects/copy/files?node=" + home));
+		lab.engines().forEach((engine) -> engine.delete("/images/shop-count?force=1"));
+		new DeployLab(this.folder, node3).run("restore", archive, "node3", "--start");
+		awaitRun("count", "succeeded", "node3");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void scheduleWithThePolicyRunsWithoutItsHome() throws IOException {
+		write("""
+				  ping: {image: busybox, command: 'true', environment: ['reschedule:on-node-failure-or-split'], labels: {dockermod.schedule: '* * * * *'}}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				""");
+		shop().deploy("--from-checkout", "--on", "node2");
+		breaks("kill", "node2");
+		Instant lost = Instant.now();
+		await(180).untilAsserted(() -> assertThat(runs().path("runs").valueStream())
+			.anyMatch((run) -> run.path("state").asString().equals("succeeded")
+					&& Instant.parse(run.path("started").asString()).isAfter(lost)));
+	}
+
+}

@@ -1,0 +1,173 @@
+package com.deblox.dockermod.features.schedules;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.nimbusds.oauth2.sdk.id.State;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+
+/**
+ * Schedulers share a fake clock and the records of a job that is due each day at 03:00.
+ */
+class SchedulerTests {
+
+	private static final ProjectId SHOP = new ProjectId("shop", "ann", "home");
+
+	private final List<RunRecord> runs = new ArrayList<>();
+
+	private final ProjectCatalog catalog = mock();
+
+	private final RunRecords records = mock();
+
+	private final OneOffs oneOffs = mock();
+
+	private final Holds holds = mock();
+
+	private final Clock clock = mock();
+
+	private NodeState ofHome = NodeState.UP;
+
+	private RunRecord.@Nullable State outcome = RunRecord.State.SUCCEEDED;
+
+	@BeforeEach
+	void deploy() {
+		schedule(false);
+		setReplica("running");
+		given(this.records.of(SHOP, "report")).willAnswer((call) -> List.copyOf(this.runs.reversed()));
+		willAnswer((call) -> add(call.getArgument(2), this.outcome)).given(this.oneOffs)
+			.start(any(), any(), any(), any());
+		willAnswer((call) -> add(call.getArgument(2), call.getArgument(4))).given(this.records)
+			.omit(any(), any(), any(), any(), any(), any());
+	}
+
+	private static Instant time(String dayAndTime) {
+		return Instant.parse("2026-01-0" + dayAndTime + ":00Z");
+	}
+
+	private void schedule(boolean failsOver) {
+		given(this.catalog.schedules()).willReturn(Map.of(SHOP, Map.of("report",
+				new Schedule("0 3 * * *", "UTC", "", failsOver, false, time("1T00:00").toEpochMilli()))));
+	}
+
+	private void setReplica(String state) {
+		given(this.catalog.indexed(SHOP)).willReturn(List
+			.of(new ContainerEntry("1", new NodeName("home"), List.of("web"), "", state, Map.of(), 1, List.of())));
+	}
+
+	private boolean add(RunRecord.Cause cause, RunRecord.@Nullable State state) {
+		return this.runs.add(new RunRecord(SHOP, "report", "run", this.runs.size(), cause, 0, "home", "1",
+				(state != null) ? new RunRecord.Result(state, 0, null, "") : null, 0));
+	}
+
+	private Jobs jobsOn(String self) {
+		Nodes nodes = mock();
+		given(nodes.self()).willReturn(new NodeName(self));
+		given(nodes.up()).willReturn(List.of(new NodeName("b"), new NodeName("a")));
+		for (String name : List.of("home", self)) {
+			Node node = mock();
+			given(node.name()).willReturn(new NodeName(name));
+			given(node.isTracked()).willReturn(true);
+			given(node.since()).willReturn(Instant.EPOCH);
+			given(node.state()).willReturn(name.equals("home") ? this.ofHome : NodeState.UP);
+			given(nodes.find(new NodeName(name))).willReturn(node);
+		}
+		return new Jobs(this.catalog, this.records, nodes, this.clock);
+	}
+
+	/** Each one is new, as after a restart. */
+	private Scheduler on(String node) {
+		return new Scheduler(jobsOn(node), this.oneOffs, this.holds, Runnable::run);
+	}
+
+	private List<String> tick(Scheduler scheduler, String... times) {
+		for (String time : times) {
+			given(this.clock.instant()).willReturn(time(time));
+			scheduler.startDue();
+		}
+		return this.runs.stream().map((run) -> run.state().word()).toList();
+	}
+
+	private String problems() {
+		return jobsOn("a").problems().stream().map(Problem::reason).collect(Collectors.joining());
+	}
+
+	@Test
+	void startDueAfterARestartOrAChangeOfTheClockDoublesNoRun() {
+		assertThat(tick(on("home"), "1T02:59")).isEmpty();
+		assertThat(tick(on("home"), "1T03:20", "1T03:21")).containsExactly("succeeded");
+		assertThat(tick(on("home"), "1T03:22", "1T03:00", "1T01:00")).hasSize(1);
+		assertThat(problems()).contains("correct the clocks");
+	}
+
+	@Test
+	void startDueAfterALongOutageReportsTheRunUntilASuccess() {
+		this.ofHome = NodeState.LOST;
+		assertThat(tick(on("a"), "1T03:00", "1T05:00")).isEmpty();
+		assertThat(problems()).contains("home has not started it");
+		assertThat(tick(on("home"), "1T05:00")).containsExactly("missed");
+		assertThat(problems()).contains("was missed");
+		assertThat(tick(on("home"), "4T03:00")).containsExactly("missed", "missed", "succeeded");
+		assertThat(problems()).isEmpty();
+	}
+
+	@Test
+	void startDueWithThePolicyLetsOneHostStandIn() {
+		schedule(true);
+		assertThat(tick(on("a"), "1T03:00")).isEmpty();
+		this.ofHome = NodeState.LOST;
+		assertThat(tick(on("b"), "1T03:01")).isEmpty();
+		assertThat(tick(on("a"), "1T03:01")).containsExactly("succeeded");
+		assertThat(tick(on("home"), "1T03:02")).hasSize(1);
+	}
+
+	@Test
+	void startDueDuringALongChangeStartsAfterIt() {
+		Scheduler scheduler = on("home");
+		given(this.holds.isChanging("ann", "shop")).willReturn(true);
+		assertThat(tick(scheduler, "1T03:00")).isEmpty();
+		given(this.holds.isChanging("ann", "shop")).willReturn(false);
+		assertThat(tick(scheduler, "1T06:00")).containsExactly("succeeded");
+	}
+
+	@Test
+	void startDueWhileTheLastRunGoesOnSkips() {
+		this.outcome = null;
+		assertThat(tick(on("home"), "1T03:00", "2T03:00")).containsExactly("running", "skipped");
+		assertThat(problems()).contains("was skipped");
+	}
+
+	@Test
+	void startDueOfAStoppedProjectRunsNothingEvenLater() {
+		setReplica("exited");
+		tick(on("home"), "1T03:00");
+		setReplica("running");
+		assertThat(tick(on("home"), "1T03:10")).containsExactly("paused");
+		assertThat(problems()).isEmpty();
+	}
+
+}
