@@ -26,7 +26,8 @@ public final class ServerMounts implements DatabaseMounts {
 		if (!isSqlite) {
 			labelled.map(Database::paths).ifPresent(paths::addAll);
 			paths.addAll(DatabasePaths.split(container.label(Labels.DUMP_REPLACES)));
-			if (isCopied) {
+			// the image of WordPress declares a volume, as that of Redis does
+			if (isCopied && !container.label(Labels.BACKUP).strip().equals(Labels.BACKUP_LIVE)) {
 				(image.isMissing() ? new CreateRequest(container.config()).volumePaths() : image.volumePaths())
 					.forEach((path) -> paths.add(UnixPaths.clean(path)));
 			}
