@@ -277,9 +277,8 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	}
 
 	public void setRestartPolicy(String id, JsonNode policy) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		body.set("RestartPolicy", policy);
-		post(DockerPath.of("containers", id, "update"), body);
+		post(DockerPath.of("containers", id, "update"),
+				JsonNodeFactory.instance.objectNode().set("RestartPolicy", policy));
 	}
 
 	/** Removes a container, even a running one. Its anonymous volumes stay. */
@@ -291,9 +290,7 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1).with("v", 1));
 	}
 
-	/**
-	 * Like {@link #remove}, but a host whose filters the request passes keeps the log.
-	 */
+	/** A host whose filters the request passes keeps the log. */
 	public void removeKeepingLog(String id) {
 		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1).with(KEEP_LOG, 1));
 	}
@@ -398,16 +395,6 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	private static JsonNode parse(EngineResponse response) {
 		byte[] body = NodeResponse.Answered.of(response).body();
 		return (body.length > 0) ? JsonMapper.shared().readTree(body) : MissingNode.getInstance();
-	}
-
-	/**
-	 * Sleeps. Tests replace it.
-	 */
-	@FunctionalInterface
-	public interface Sleeper {
-
-		void sleep(Duration time) throws InterruptedException;
-
 	}
 
 }

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.containers;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -8,6 +9,7 @@ import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.IndexedContainers.Members;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
+import tools.jackson.databind.JsonNode;
 
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
@@ -85,12 +87,14 @@ public record ProjectNames(Invocation command) {
 		return !containers.isEmpty();
 	}
 
-	private List<String> containersNamed(String name) {
+	public Stream<JsonNode> findContainers(String name) {
 		return new IndexedContainers(this.command.node()).list(IndexedContainers.PATH.with("name", name))
 			.stream()
-			.filter((container) -> CliJson.texts(container, "names").contains(name))
-			.map((container) -> text(container, "dockerInstance") + "/" + name)
-			.toList();
+			.filter((container) -> CliJson.texts(container, "names").contains(name));
+	}
+
+	private List<String> containersNamed(String name) {
+		return findContainers(name).map((container) -> text(container, "dockerInstance") + "/" + name).toList();
 	}
 
 }

@@ -59,7 +59,7 @@ final class LogNames {
 	}
 
 	private void add(String name) {
-		if (this.option.named() != null && addService(name)) {
+		if (this.option.named() != null && !isForeignContainer(name) && addService(name)) {
 			return;
 		}
 		Members members = new ProjectNames(this.command).containersOf(name);
@@ -83,6 +83,12 @@ final class LogNames {
 				addRemoved(name, ex);
 			}
 		}
+	}
+
+	/** With {@code -p}, a container outside the project comes in addition to it. */
+	private boolean isForeignContainer(String name) {
+		return new ProjectNames(this.command).findContainers(name)
+			.anyMatch((one) -> !one.path("labels").path(Labels.PROJECT).asString("").equals(this.option.named()));
 	}
 
 	/** Runs compose only if a name needs it. */

@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 				"3:no node answered", "4:containers or lines can be missing: standard error says which" },
 		footer = { "",
 				"Without a name, it prints the logs of this folder's project. With --since, it adds those of the containers that "
-						+ "deploys, updates and moves have replaced. If a container or a project has the name of a service, add -p to get the service.",
+						+ "deploys, updates and moves have replaced. If a project has the name of a service, add -p to get the service.",
 				"",
 				"Each line begins with its node and container, in a colour for each node on a terminal. "
 						+ "With --follow, a line waits up to 300 ms for earlier lines from other nodes, and the log "

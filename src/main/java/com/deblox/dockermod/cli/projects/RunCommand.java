@@ -14,7 +14,6 @@ import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
-import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -124,7 +123,7 @@ public final class RunCommand implements Callable<Integer> {
 
 	private InputStream open(ProjectRun target, JsonNode request) {
 		return this.parent.node()
-			.download(target.path("run", this.node), request, Map.of(), MoveCommand.PLANNING_TIME, ProjectRun.SILENCE);
+			.download(target.path("run", this.node), request, Map.of(), DryRun.TIME, ProjectRun.SILENCE);
 	}
 
 	private int attach(ProjectRun target, JsonNode request) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -36,6 +37,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.SecretName;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.secrets.Secrets;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
@@ -73,8 +75,11 @@ public final class Projects implements Secrets.Deployments {
 
 	private final HistoryImages images;
 
+	private final SecretStore secrets;
+
 	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectPlaces places, ProjectStore store,
-			DeployHistory history, DeployDispatch dispatch, HistoryImages images) {
+			DeployHistory history, DeployDispatch dispatch, HistoryImages images, SecretStore secrets) {
+		this.secrets = secrets;
 		this.images = images;
 		this.dispatch = dispatch;
 		this.history = history;
@@ -172,8 +177,15 @@ public final class Projects implements Secrets.Deployments {
 			.stream()
 			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
 			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs,
-					(replaced) -> new KeptLogs(this.cluster).lastLines(replaced, target.context())))
+					(replaced) -> lastLines(deploy.project(), replaced, target.context())))
 			.toList();
+	}
+
+	private Map<String, String> lastLines(ProjectId project, Map<String, String> replaced, RequestContext context) {
+		UnaryOperator<String> conceal = this.secrets.concealer(project.owner(), project.name());
+		Map<String, String> logs = new KeptLogs(this.cluster).lastLines(replaced, context);
+		logs.replaceAll((name, text) -> conceal.apply(text));
+		return logs;
 	}
 
 	/**

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param pulled the images that the deploys of the project have pulled or built, and not
  * removed yet
  */
-public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author, Map<String, String> changes, List<String> newImages,
-		Map<String, Service> services, Map<String, String> logs, Map<String, String> replaced,
-		@Nullable Failure failure, List<Deploy.Image> pulled) {
+public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author,
+		Map<String, String> changes, List<String> newImages, Map<String, Service> services, Map<String, String> logs,
+		Map<String, String> replaced, @Nullable Failure failure, List<Deploy.Image> pulled) {
 
 	/** The most replicas in {@link #replaced}. */
 	public static final int MOST_REPLACED = 32;
@@ -44,23 +44,23 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 	}
 
 	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
-		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.replaced, this.failure,
-				this.pulled);
+		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.replaced,
+				this.failure, this.pulled);
 	}
 
 	public DeployReport ended(Map<String, Service> services, Map<String, String> replaced) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, this.logs, replaced, this.failure,
-				this.pulled);
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, this.logs, replaced,
+				this.failure, this.pulled);
 	}
 
 	DeployReport with(Failure failure) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs, this.replaced,
-				failure, this.pulled);
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+				this.replaced, failure, this.pulled);
 	}
 
 	public DeployReport withPulled(List<Deploy.Image> pulled) {
-		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs, this.replaced,
-				this.failure, pulled);
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+				this.replaced, this.failure, pulled);
 	}
 
 	/**

@@ -34,11 +34,12 @@ public record Deployed(long number, String time, String by, @Nullable String aut
 		DeployReport report = deploy.described();
 		DeployReport.Failure failure = report.failure();
 		boolean hasLogs = withLogs != null && withLogs == deploy.number();
-		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), report.author(), images,
-				deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null,
-				report.commit(), report.changes(), deploy.state() != Deploy.State.DONE,
-				(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
-				hasLogs ? logsOf(report, lastLines) : null, lostImages);
+		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(),
+				report.author(), images, deploy.rollbackTo(),
+				(withFiles != null && withFiles == deploy.number()) ? deploy.files() : null, report.commit(),
+				report.changes(), deploy.state() != Deploy.State.DONE, (failure != null) ? failure.error() : null,
+				(failure != null && hasLogs) ? failure.log() : null, hasLogs ? logsOf(report, lastLines) : null,
+				lostImages);
 	}
 
 	private static Map<String, String> logsOf(DeployReport report, UnaryOperator<Map<String, String>> lastLines) {
