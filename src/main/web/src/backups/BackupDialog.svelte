@@ -94,7 +94,7 @@
       {#if saved.problems.length > 0}<Warning tone="bad" text="{name} does not run as before." open>{@render lines(saved.problems)}</Warning>{/if}
       {#each saved.notes as text, i (i)}<Warning tone="info" {text} />{/each}
     </div>
-    <p class="soft">Check the file with <code>dockermod backup --verify</code>, and bring it back with <em>Restore …</em> under <em>Projects</em>.</p>
+    <p class="soft">Check the file with <code>dockermod backups verify</code>, and bring it back with <em>Restore …</em> under <em>Projects</em>.</p>
   {:else if refusal}
     <Warning tone="bad" text={refusal} />
   {:else if !preview}

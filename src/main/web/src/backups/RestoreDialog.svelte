@@ -51,7 +51,7 @@
       [mode, copy] = [!original ? 'data' : exists(original) ? 'copy' : 'start', `${original}-copy`];
       host = projects.all.find((each) => each.name === original && nodes.isUp(each.host))?.host ?? host;
     } catch {
-      refusal = `${file?.name} is not a whole backup. Choose a tar archive of “Back up” or “dockermod backup”, and unpack or decrypt it first if you have packed it.`;
+      refusal = `${file?.name} is not a whole backup. Choose a tar archive of “Back up” or “dockermod backups create”, and unpack or decrypt it first if you have packed it.`;
     }
   }
 
@@ -94,7 +94,7 @@
     {@render contents(volumes, folders)}
     {#if loaded.length > 0}<p><span class="soft">Dumps loaded into:</span> {loaded.join(', ')}</p>{/if}
     {#each warnings as text, i (i)}<Warning tone={complete === false ? 'warn' : 'info'} {text} />{/each}
-    {#if former}<p>The former data stays in the volume {former} until you remove it. To return to it, run <code>dockermod restore --undo {former}</code>.</p>{/if}
+    {#if former}<p>The former data stays in the volume {former} until you remove it. To return to it, run <code>dockermod backups restore --undo {former}</code>.</p>{/if}
     {#if started}<p><a href={addressOf({ name, host: dockerInstance })} onclick={onclose}>Open {name}</a></p>{/if}
   {:else}
     <Field title="Archive">

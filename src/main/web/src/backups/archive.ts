@@ -57,6 +57,6 @@ export async function receive(response: Response, onprogress: (bytes: number) =>
   });
   return new Response(pieces, { headers: { 'Content-Type': 'application/octet-stream' } }).blob().catch((failure: unknown) => {
     void reader.cancel();
-    throw new Error('The browser has no room for this archive. Use “dockermod backup”.', { cause: failure });
+    throw new Error('The browser has no room for this archive. Use “dockermod backups create”.', { cause: failure });
   });
 }

@@ -16,7 +16,7 @@ export function upload<T>(path: string, file: Blob, onprogress: (bytes: number) 
       if (request.status === 200 && answer) {
         resolve(answer);
       } else {
-        reject(new Error(answer?.error ?? answer?.message ?? `${node.name} has sent no result. Look at Projects and Volumes before you repeat the restore. “dockermod restore” can name the cause.`));
+        reject(new Error(answer?.error ?? answer?.message ?? `${node.name} has sent no result. Look at Projects and Volumes before you repeat the restore. “dockermod backups restore” can name the cause.`));
       }
     };
     signal.addEventListener('abort', () => request.abort());

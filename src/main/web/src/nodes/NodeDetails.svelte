@@ -144,7 +144,7 @@
     </div>
     {#if choice === 'move'}<Warning text="Each one is unavailable during its move, and then has the address of its new host." /><p class="soft">The drain goes on if you close this page.</p>{/if}
     {#if stops}<Warning text="Nothing starts them on another node. They stay down until you start them." />{/if}
-    <p><button onclick={() => copy(`dockermod drain ${name}${choice === 'stay' ? '' : ` --${choice}`}`)}>Copy as command</button></p>
+    <p><button onclick={() => copy(`dockermod nodes drain ${name}${choice === 'stay' ? '' : ` --${choice}`}`)}>Copy as command</button></p>
     {#snippet buttons()}<button class={stops ? 'danger' : 'main'} onclick={begin}>Drain {name}{stops ? ` and stop ${count(running, 'container')}` : choice === 'move' ? ' and move' : ''}</button>{/snippet}
   </Dialog>
 {:else if question === 'unregister'}

@@ -42,7 +42,7 @@
 
 {#if !issued.project}
   <p>
-    Give its holder the file, and the output of <code>dockermod authority</code> as <code>ca.pem</code>. These lines get the <code>dockermod</code> command, which
+    Give its holder the file, and the output of <code>dockermod certificates cluster-ca</code> as <code>ca.pem</code>. These lines get the <code>dockermod</code> command, which
     needs Java 25, and connect it and <code>docker</code>:
   </p>
   <pre class="panel">{connect}</pre>

@@ -263,7 +263,7 @@ class PersonalAccessTests {
 	@Test
 	void authorityLetsAdministratorUseTls() throws IOException {
 		Path file = Files.writeString(home.resolve("ca.pem"), output(ADMIN, "authority"));
-		assertThat(run(tls, ADMIN, "nodes").err()).contains("--cacert", "dockermod authority");
+		assertThat(run(tls, ADMIN, "nodes").err()).contains("--cacert", "dockermod certificates cluster-ca");
 		assertThat(run(tls, ADMIN, "nodes --cacert " + file).out()).contains("node1");
 	}
 

@@ -17,14 +17,15 @@ import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod authority}: prints the certificate of the cluster's certificate
- * authority (CA).
+ * {@code dockermod certificates cluster-ca}: prints the certificate of the cluster's
+ * certificate authority (CA).
  */
 @Command(name = "authority",
 		description = "Prints the certificate of the cluster's certificate authority (CA), for --cacert, curl and browsers. "
 				+ "With it, they trust port 2376 of all nodes.",
-		footer = { "", "Save it with 'dockermod authority >ca.pem'. With a personal token, the command checks that "
-				+ "this is the CA that the token names." })
+		footer = { "",
+				"Save it with 'dockermod certificates cluster-ca >ca.pem'. With a personal token, the command checks that "
+						+ "this is the CA that the token names." })
 public final class CertificateAuthorityCommand implements Callable<Integer> {
 
 	private final Invocation parent;

@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod backup}: writes the data of a project, a container or a volume as a
- * tar archive.
+ * {@code dockermod backups create}: writes the data of a project, a container or a volume
+ * as a tar archive.
  */
 @Command(name = "backup",
 		description = "Writes the volumes and folders of a compose project or a container, or one volume, as a tar archive.",
@@ -156,7 +156,7 @@ public final class BackupCommand implements Callable<Integer> {
 	private int backUpAll() {
 		if (!this.name.isEmpty() || this.verify || !this.subject.isEmpty(false) || this.output.equals("-")) {
 			throw new CommandException(ExitStatus.USAGE,
-					"--all writes an archive for each project: name only a folder, as in 'dockermod backup --all -o /backups'. To leave a mount out, name it in the label "
+					"--all writes an archive for each project: name only a folder, as in 'dockermod backups create --all -o /backups'. To leave a mount out, name it in the label "
 							+ Labels.BACKUP_LEAVE);
 		}
 		BackupSeries.Folder folder = new BackupSeries.Folder(Path.of(this.output), this.parent.environment().clock());

@@ -49,7 +49,8 @@ final class BackupInput extends FilterInputStream {
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED, (isStandardInput(file) ? "Standard input" : file)
 					+ " cannot be read (" + TextFormat.reason(ex)
-					+ "): name a file that 'dockermod backup' has written. To restore a nightly backup, add --at", ex);
+					+ "): name a file that 'dockermod backups create' has written. To restore a nightly backup, add --at",
+					ex);
 		}
 	}
 

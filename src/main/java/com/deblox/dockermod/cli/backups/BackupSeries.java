@@ -205,7 +205,7 @@ final class BackupSeries {
 			List<String> problems) {
 	}
 
-	/** The folder of {@code dockermod backup --all}. */
+	/** The folder of {@code dockermod backups create --all}. */
 	static final class Folder implements Destination {
 
 		private final Path path;

@@ -30,7 +30,7 @@ import picocli.CommandLine.ScopeType;
 		exitCodeList = { "0:success", "1:the command failed, and nothing was saved", "2:wrong usage",
 				"3:no node answered", "4:some backups or tries have failed" },
 		footer = { "",
-				"On a host without a setup, RESTIC_REPOSITORY and RESTIC_PASSWORD name the repository. 'dockermod restore NAME --at TIME' restores one backup, and 'dockermod cluster restore' all of them." })
+				"On a host without a setup, RESTIC_REPOSITORY and RESTIC_PASSWORD name the repository. 'dockermod backups restore NAME --at TIME' restores one backup, and 'dockermod cluster restore' all of them." })
 public final class BackupsCommand implements Callable<Integer> {
 
 	public static final String REPOSITORY_HELP = "A repository of restic, such as sftp:backup@storage:/srv/restic or s3:s3.amazonaws.com/bucket";
@@ -186,7 +186,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	int secret(@Parameters(paramLabel = "PROJECT", description = "The project, as the list names it") String project,
 			@Parameters(paramLabel = "NAME", description = "The secret") String secret,
 			@Option(names = "--at", paramLabel = "TIME", defaultValue = "latest",
-					description = "The backup, as for 'dockermod restore' (default: latest)") String at) {
+					description = "The backup, as for 'dockermod backups restore' (default: latest)") String at) {
 		Repository repository = repository(settings());
 		List<StoredBackup> all = repository.backups();
 		StoredBackup backup = RestoreSource.choose(all, project, at, this.parent.environment().clock());

@@ -302,7 +302,7 @@ public final class ClusterRestore {
 	}
 
 	private static String commandFor(StoredBackup backup) {
-		return "dockermod restore " + backup.subject().name() + " --at " + backup.shortId();
+		return "dockermod backups restore " + backup.subject().name() + " --at " + backup.shortId();
 	}
 
 	private void note(StoredBackup backup, Result result, String message) {
@@ -324,7 +324,7 @@ public final class ClusterRestore {
 		this.plan.passedOver().values().forEach(this.output::warning);
 		if (!this.plan.leftOut().isEmpty()) {
 			this.output.say(
-					"What is left out was skipped, or was gone before the last backup. 'dockermod restore NAME --at latest --start' brings it back, with --leave for each of its volumes that is back already.");
+					"What is left out was skipped, or was gone before the last backup. 'dockermod backups restore NAME --at latest --start' brings it back, with --leave for each of its volumes that is back already.");
 		}
 		return this.table.status();
 	}

@@ -180,7 +180,7 @@ final class NightlyJob implements BackupSeries.Destination {
 				.flatMap((one) -> one.lostWithHosts(now, present))
 				.filter((one) -> !awaited.contains(one))
 				.forEach((one) -> fail("The " + one.kind() + " " + one.fullName()
-						+ " has gone with its host: if you need it, run 'dockermod restore " + one.name()
+						+ " has gone with its host: if you need it, run 'dockermod backups restore " + one.name()
 						+ " --at latest --folders'"));
 			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
 			upload.commit(Stream

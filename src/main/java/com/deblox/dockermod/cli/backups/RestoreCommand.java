@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod restore}: creates the volumes and folders of a backup on a node.
+ * {@code dockermod backups restore}: creates the volumes and folders of a backup on a
+ * node.
  */
 @Command(name = "restore",
 		description = "Creates the volumes of a backup on a node, and with --folders its folders. With --start, it deploys the compose project of the backup with its data. Only --replace changes existing data, which it sets aside.",
@@ -34,7 +35,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private final Invocation parent;
 
 	@Parameters(index = "0", paramLabel = "FILE",
-			description = "The archive of 'dockermod backup', or - for standard input")
+			description = "The archive of 'dockermod backups create', or - for standard input")
 	private Path file = Path.of("-");
 
 	@Parameters(index = "1", arity = "0..1", paramLabel = "NODE",

@@ -35,7 +35,7 @@ record RestoreOutput(Invocation command, JsonNode result, boolean dryRun, @Nulla
 		}
 		String former = CliJson.text(this.result, "former");
 		if (!former.isEmpty()) {
-			say("To return to the former version and its data, run 'dockermod restore --undo " + former + "'.");
+			say("To return to the former version and its data, run 'dockermod backups restore --undo " + former + "'.");
 			say("That data stays until you run 'docker volume rm " + hosts.stream()
 				.filter((host) -> !host.path("replaced").isEmpty())
 				.map((host) -> CliJson.text(host, "dockerInstance") + "/" + former)

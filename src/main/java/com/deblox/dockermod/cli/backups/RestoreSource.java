@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Gives {@code dockermod restore} its archive: a file, or a nightly backup.
+ * Gives {@code dockermod backups restore} its archive: a file, or a nightly backup.
  */
 final class RestoreSource {
 

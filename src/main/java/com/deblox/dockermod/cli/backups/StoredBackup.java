@@ -181,7 +181,7 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 			.max(Comparator.comparing(StoredBackup::time))
 			.map((one) -> "The backup of " + subject().fullName() + " from " + shownTime()
 					+ " is not the newest: that from " + one.shownTime()
-					+ " is incomplete. To take it anyway, run 'dockermod restore " + subject().name() + " --at "
+					+ " is incomplete. To take it anyway, run 'dockermod backups restore " + subject().name() + " --at "
 					+ one.shortId()
 					+ (one.starts() ? " --replace'." : " --folders' once the present data is out of its way."));
 	}

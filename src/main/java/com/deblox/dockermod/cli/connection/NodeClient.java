@@ -294,7 +294,7 @@ public final class NodeClient implements AutoCloseable {
 		}
 		String fix = ClusterTrust.isForeign(ex) ? "name another node, or ask an administrator for a new token" : (ex
 			.getCause() instanceof SSLException)
-					? "if its certificate comes from your own certificate authority, name that with --cacert ('dockermod authority' prints that of the cluster)"
+					? "if its certificate comes from your own certificate authority, name that with --cacert ('dockermod certificates cluster-ca' prints that of the cluster)"
 					: "start it, or name another with --node or " + NodeOptions.NODE;
 		return new CommandException(ExitStatus.NO_NODE,
 				"No node answers at " + this.address + " (" + reason + "): " + fix, ex);

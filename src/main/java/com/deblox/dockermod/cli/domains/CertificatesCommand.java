@@ -119,7 +119,7 @@ public final class CertificatesCommand implements Runnable {
 				.change("POST", DockerPath.of("cluster", "domains", this.domain, "renew"), this.dryRun, "The cluster "
 						+ (this.dryRun ? "would ask" : "asks") + " for a new certificate for " + this.domain
 						+ (hasOwn
-								? ". Visitors get the added certificate until 'dockermod ingress remove-certificate' removes it."
+								? ". Visitors get the added certificate until 'dockermod certificates remove' removes it."
 								: ". 'dockermod domains' shows the result."));
 		}
 

@@ -140,7 +140,7 @@ public final class LogsCommand implements Callable<Integer> {
 			.at("/deploys/0/replaced");
 		if (logs.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED, "The cluster has no logs from the last deploy of " + project
-					+ ": 'dockermod rollback --list' shows what it has replaced");
+					+ ": 'dockermod history' shows what it has replaced");
 		}
 		logs.forEachEntry((name, log) -> {
 			List<String> lines = log.asString("").lines().toList();

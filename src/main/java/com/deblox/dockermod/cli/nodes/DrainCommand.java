@@ -28,8 +28,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod drain}: stops placing containers on a node, and can stop or move those
- * that it has.
+ * {@code dockermod nodes drain}: stops placing containers on a node, and can stop or move
+ * those that it has.
  */
 @Command(name = "drain",
 		description = "Lets a node take no new containers. With --stop, it also stops the containers of the node. "
@@ -115,7 +115,7 @@ public final class DrainCommand implements Callable<Integer> {
 		}
 		this.parent.out()
 			.printNow(this.node
-					+ " takes no new containers, and its moves have begun. 'dockermod move --list' shows them, and 'dockermod drain "
+					+ " takes no new containers, and its moves have begun. 'dockermod move --list' shows them, and 'dockermod nodes drain "
 					+ this.node + " --move --dry-run' what is left.");
 		return ExitStatus.SUCCESS;
 	}

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
- * {@code dockermod drain --dry-run}: shows what a drain would stop or move.
+ * {@code dockermod nodes drain --dry-run}: shows what a drain would stop or move.
  */
 final class DrainPreview {
 

@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code dockermod undrain} and {@code register}: each changes the state of one node.
+ * {@code dockermod nodes undrain} and {@code register}: each changes the state of one
+ * node.
  */
 @Command
 public final class NodeStateCommand implements Callable<Integer> {

@@ -51,8 +51,8 @@ public final class NodesCommand implements Callable<Integer> {
 		if (!List.of("", "ls", "list").contains(String.join(" ", this.words))) {
 			throw new CommandException(ExitStatus.USAGE,
 					"There is no command 'node " + String.join(" ", this.words)
-							+ "': 'dockermod node ls' lists the nodes, 'dockermod drain NODE' empties one, and "
-							+ "'dockermod unregister NODE' removes one");
+							+ "': 'dockermod node ls' lists the nodes, 'dockermod nodes drain NODE' empties one, and "
+							+ "'dockermod nodes unregister NODE' removes one");
 		}
 		Listing listing = this.output.listing(this.json, "Name", FIELDS);
 		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "nodes"));

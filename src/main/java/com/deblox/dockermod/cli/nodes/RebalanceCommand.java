@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
- * {@code dockermod rebalance}: spreads the containers with a reschedule policy evenly
- * over the nodes.
+ * {@code dockermod nodes rebalance}: spreads the containers with a reschedule policy
+ * evenly over the nodes.
  */
 @Command(name = "rebalance",
 		description = "Spreads the running containers with a reschedule policy evenly over the nodes that take new "

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * {@code dockermod unregister}: takes a node out of use, or forgets a lost one.
+ * {@code dockermod nodes unregister}: takes a node out of use, or forgets a lost one.
  */
 @Command(name = "unregister",
 		description = "Takes a node out of use: it gets no new containers, and lists leave it out. Its "

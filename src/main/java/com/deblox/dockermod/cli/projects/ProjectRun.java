@@ -130,7 +130,7 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 
 	private static CommandException brokeOff(Exception cause) {
 		return new CommandException(ExitStatus.NO_NODE,
-				"The response broke off. The node goes on, or rolls back if it has died: 'dockermod rollback --list' and 'dockermod ps -a' show the result",
+				"The response broke off. The node goes on, or rolls back if it has died: 'dockermod history' and 'dockermod ps -a' show the result",
 				cause);
 	}
 

@@ -92,7 +92,7 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 		return (member != null) ? new Conflict(what + ReleasedPhrases.WAS_FIRST, fix, other.host())
 				: new Conflict(
 						what + ReleasedPhrases.IS_LOST, fix + ". If this host takes the place of " + other.name()
-								+ ", run 'dockermod unregister " + other.name() + "' on another host instead",
+								+ ", run 'dockermod nodes unregister " + other.name() + "' on another host instead",
 						this.rival);
 	}
 

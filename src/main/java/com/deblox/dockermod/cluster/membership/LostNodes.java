@@ -73,7 +73,7 @@ final class LostNodes {
 				logger
 					.warn("{} is lost since {}. This is longer than dockermod.lost-node-retention, so lists no longer "
 							+ "contain it. The names of its containers and volumes are free when somebody runs "
-							+ "'dockermod unregister {}'", node.name(), node.lostSince(), node.name());
+							+ "'dockermod nodes unregister {}'", node.name(), node.lostSince(), node.name());
 				this.nodes.notifyListeners();
 			}
 		}

@@ -183,8 +183,10 @@ public final class Holds {
 	private EngineException refusal(HoldRecord other, ProjectChange change) {
 		String remedy = other.trouble().isEmpty() ? ": wait for its end" : ": 'dockermod problems' says what it needs";
 		return new EngineException(ErrorCode.CONFLICT, null,
-				other.describe(change) + (isPresent(other) ? remedy : ", and " + other.node()
-						+ " is lost: bring it back, or give it up with 'dockermod unregister " + other.node() + "'"));
+				other.describe(change) + (isPresent(other) ? remedy
+						: ", and " + other.node()
+								+ " is lost: bring it back, or give it up with 'dockermod nodes unregister "
+								+ other.node() + "'"));
 	}
 
 	boolean isPresent(HoldRecord hold) {

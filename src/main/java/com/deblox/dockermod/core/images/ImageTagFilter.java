@@ -189,7 +189,7 @@ public final class ImageTagFilter implements EngineFilter {
 		return new EngineException(ErrorCode.NOT_ALL_ASKED, holder,
 				"The newest image " + image + " is on " + holder + ", which does not answer: wait until " + holder
 						+ " is back, or build the image again. If " + holder
-						+ " is gone for good, run 'dockermod unregister " + holder + "'");
+						+ " is gone for good, run 'dockermod nodes unregister " + holder + "'");
 	}
 
 	/** Returns the 404 response for an outdated image, or {@code null} to continue. */

@@ -66,7 +66,7 @@ public final class ProjectStarts {
 			.plan();
 		plan.goal().waiting().lost().stream().findFirst().ifPresent((replica) -> {
 			throw new DeployFailure("Nothing was restored, because the host of " + replica.name()
-					+ " is unavailable: bring it back, or give it up with 'dockermod unregister'");
+					+ " is unavailable: bring it back, or give it up with 'dockermod nodes unregister'");
 		});
 		if (!plan.rows().isEmpty() && (plan.goal().changesNetwork() || !plan.findings().objections().isEmpty())) {
 			throw new DeployFailure("Nothing was restored. "

@@ -122,7 +122,7 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 					+ " s after its stop";
 		}
 		return failsOver() ? "Repeat the command when 'dockermod failover' shows it on another host" : "Bring " + node
-				+ " back, or give up its containers and volumes with 'dockermod unregister " + node + "'";
+				+ " back, or give up its containers and volumes with 'dockermod nodes unregister " + node + "'";
 	}
 
 }

@@ -91,7 +91,7 @@ record AcmeClient(IngressProperties properties, Map<String, String> environment)
 	}
 
 	private static String again(String domain) {
-		return ". The nodes try again later, or at once after 'dockermod domains renew " + domain + "'";
+		return ". The nodes try again later, or at once after 'dockermod certificates renew " + domain + "'";
 	}
 
 	private HttpClient connect() {

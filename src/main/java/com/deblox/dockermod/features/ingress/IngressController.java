@@ -176,7 +176,7 @@ class IngressController {
 			if (!dropped.isEmpty()) {
 				throw new EngineException(ErrorCode.CONFLICT, null, "The certificate would replace your one for " + name
 						+ ", but does not cover " + String.join(", ", dropped)
-						+ ": send one that does, or first run \"dockermod ingress remove-certificate '" + name + "'\"");
+						+ ": send one that does, or first run \"dockermod certificates remove '" + name + "'\"");
 			}
 			this.store.putOwn(name, certificate);
 			this.sites.domains()

@@ -299,7 +299,7 @@ public final class Sites {
 		return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), certificate.warningTime(),
 				"its certificate is valid only until " + Instant.ofEpochSecond(certificate.end()),
 				certificate.source().equals(SiteCertificate.OWN)
-						? "add a newer one with 'dockermod ingress add-certificate', and remove this one if 'dockermod ingress' still lists it"
+						? "add a newer one with 'dockermod certificates add', and remove this one if 'dockermod ingress' still lists it"
 						: "check with 'dockermod ingress' that a host is serving, which then renews it");
 	}
 

@@ -87,7 +87,7 @@ public final class Evacuation {
 		}
 		if (end.path(FAILED).asInt() > 0 || end.has("error")) {
 			logger.warn(
-					"The drain has not emptied {}: 'dockermod drain {} --move --dry-run' lists the rest, with reasons",
+					"The drain has not emptied {}: 'dockermod nodes drain {} --move --dry-run' lists the rest, with reasons",
 					node, node);
 		}
 		lines.write(end);

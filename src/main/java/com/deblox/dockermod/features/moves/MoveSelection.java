@@ -270,7 +270,8 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		}
 		for (VolumeDetails volume : this.volumes) {
 			if (HostVolumes.isOfMove(volume) && this.containers.isEmpty()) {
-				throw DataHost.refusal(volume.name() + " belongs to another move: 'dockermod backup' can copy it");
+				throw DataHost
+					.refusal(volume.name() + " belongs to another move: 'dockermod backups create' can copy it");
 			}
 			if (VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.FOLDER && !HostVolumes.isFolder(volume)) {
 				throw DataHost.refusal(

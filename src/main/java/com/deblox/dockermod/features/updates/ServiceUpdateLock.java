@@ -57,7 +57,7 @@ final class ServiceUpdateLock implements UpdateLock {
 						"The update of " + last.container() + " on " + last.node() + " may not have ended, and "
 								+ target.name() + " belongs to the same service: try again when " + last.node()
 								+ " has repaired it. If " + last.node()
-								+ " is gone for good, run 'dockermod unregister " + last.node() + "'");
+								+ " is gone for good, run 'dockermod nodes unregister " + last.node() + "'");
 			}
 			Claim own = claim(target, context.id().value());
 			this.claims.set(key, own, 7, TimeUnit.DAYS);

@@ -63,7 +63,7 @@ final class Diagnosis {
 			if (node.state() == NodeState.LOST) {
 				error("node", name, name + " is lost since " + node.since(),
 						"Its containers answer 503, and lists say that they are not complete.",
-						"start DockerMod on it, or forget it: dockermod unregister " + name);
+						"start DockerMod on it, or forget it: dockermod nodes unregister " + name);
 			}
 			else if (node.state() == NodeState.ENGINE_DOWN) {
 				error("docker", name, "The Docker engine of " + name + " does not answer since " + node.since(),

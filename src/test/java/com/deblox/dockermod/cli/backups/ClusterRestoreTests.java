@@ -124,7 +124,7 @@ class ClusterRestoreTests {
 		this.host.connect(this.lost);
 		this.host.run(4, "backups run");
 		String id = this.host.run(0, "backups -p shop -q").lines().toList().getLast();
-		String advice = "'dockermod restore shop --at " + id + " --replace'";
+		String advice = "'dockermod backups restore shop --at " + id + " --replace'";
 		this.host.connect(this.cluster);
 		assertThat(this.host.run(0, RESTORE + " --dry-run")).contains(advice);
 		assertThat(this.host.run(0, RESTORE + " --dry-run --at yesterday")).doesNotContain("newest");

@@ -40,7 +40,7 @@ class HostChangeLabTests extends LabTests {
 		lab.run("start", "node3", "--no-wait", "--dockermod.node.name=node2");
 		HostLab.awaitRefusal(node3, "its name, node2,", "was here first");
 		lab.run("stop", "node2");
-		HostLab.awaitRefusal(node3, "which is lost", "dockermod unregister node2");
+		HostLab.awaitRefusal(node3, "which is lost", "dockermod nodes unregister node2");
 		assertThat(OverlayLab.tried("run --rm -v data:/data busybox ls /data").output()).contains("node2", "lost");
 		lab.run("start", "node2");
 		await(30).untilAsserted(

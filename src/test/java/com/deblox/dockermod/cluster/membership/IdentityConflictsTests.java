@@ -46,7 +46,7 @@ class IdentityConflictsTests {
 		HostIdentity own = fileOf(ORIGINAL).find(name, engine, address);
 		Conflict conflict = find(own, "", record(ORIGINAL, UUID.randomUUID()));
 		assertThat(conflict == null).isEqualTo(serves);
-		assertThat(conflict == null || conflict.fix().contains("dockermod unregister a")).isTrue();
+		assertThat(conflict == null || conflict.fix().contains("dockermod nodes unregister a")).isTrue();
 	}
 
 	@ParameterizedTest

@@ -104,7 +104,7 @@ class ImageTrackerTests extends AbstractImageTrackerTests {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> status("GET", "/images/web:1/json"))
 			.withMessage(
 					"The newest image web:1 is on node2, which does not answer: wait until node2 is back, or build "
-							+ "the image again. If node2 is gone for good, run 'dockermod unregister node2'")
+							+ "the image again. If node2 is gone for good, run 'dockermod nodes unregister node2'")
 			.extracting(EngineException::errorCode)
 			.isEqualTo(ErrorCode.NOT_ALL_ASKED);
 		this.images.tag("web:1", "three");

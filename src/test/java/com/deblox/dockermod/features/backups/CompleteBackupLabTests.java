@@ -106,7 +106,7 @@ class CompleteBackupLabTests extends LabTests {
 				.containsPattern("wiki +incomplete");
 			assertThat(dockermod(0, "problems").out()).containsPattern("backup-failed +wiki");
 			assertThat(shell("dockermod backups")).contains("burns on node3");
-			shell("dockermod restore wiki --at latest --replace");
+			shell("dockermod backups restore wiki --at latest --replace");
 			assertThat(sh("db", "cat /data/file")).isEqualTo("rows");
 			dockermod(0, "backup", "wiki", "--live", "-o", tar() + ".2");
 		}

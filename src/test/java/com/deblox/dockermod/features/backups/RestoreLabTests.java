@@ -80,7 +80,7 @@ class RestoreLabTests extends LabTests {
 		breaks("kill-host", "node3");
 		await(60).until(() -> node2.stateOf("node3").equals("lost"));
 		List.of("node1", "node2").forEach((host) -> Docker.run(lab.engineSocket(host), null, "rmi", "-f", IMAGE));
-		assertThat(dockermod(1, "restore", tar, "node2", "--start").err()).contains("dockermod unregister node3");
+		assertThat(dockermod(1, "restore", tar, "node2", "--start").err()).contains("dockermod nodes unregister node3");
 		try {
 			dockermod(0, "unregister", "node3");
 			assertThat(dockermod(0, "restore", tar, "node2", "--start").err()).isEmpty();

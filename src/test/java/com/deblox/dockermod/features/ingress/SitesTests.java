@@ -118,7 +118,7 @@ class SitesTests extends ServedApi {
 				IngressBeans.certificate(SiteCertificate.OWN, "*.example.test", this.clock.instant()));
 		assertThat(this.store.certificate("deep." + SHOP)).isNull();
 		assertThat(ordersAfter(Duration.ofDays(80))).isZero();
-		assertThat(problems()).contains("add-certificate");
+		assertThat(problems()).contains("certificates add");
 		assertThat(ordersAfter(Duration.ofDays(10))).isOne();
 		assertThat(problems()).isEmpty();
 	}

@@ -47,7 +47,7 @@ final class FireDrill {
 			dockermod deploy --from-checkout --pull never --project-directory blog --on $PINNED --node http://$ADDRESS:8080 --token-file ann.token
 			docker exec wiki-db-1 sh -c 'echo pages >/data/file'
 			docker exec blog-db-1 sh -c 'echo posts >/data/file'
-			dockermod domains authority >ca.pem
+			dockermod certificates domains-ca >ca.pem
 			site
 			certificate >site.pem
 			grep -q BEGIN site.pem

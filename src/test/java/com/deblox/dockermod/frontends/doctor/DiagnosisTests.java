@@ -77,7 +77,7 @@ class DiagnosisTests {
 		assertThat(findings).extracting(Finding::check).containsExactly("node", "docker");
 		assertThat(findings).extracting(Finding::node).containsExactly("node2", "node3");
 		assertThat(findings).extracting(Finding::severity).containsOnly(Severity.ERROR);
-		assertThat(findings.get(0).fix()).contains("dockermod unregister node2");
+		assertThat(findings.get(0).fix()).contains("dockermod nodes unregister node2");
 		assertThat(findings.get(1).fix()).contains("systemctl restart docker");
 	}
 

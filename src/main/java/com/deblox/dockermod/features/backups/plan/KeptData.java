@@ -84,7 +84,7 @@ record KeptData(RestoreRequest request, HostFacts facts) {
 			boolean hadIt = other.name().value().equals(mount.node());
 			if (hadIt && other.state() != NodeState.UP) {
 				throw RestoreRefusals.because(other.name() + " is unavailable, and can have the data of " + path
-						+ ". If that host is gone for good, run 'dockermod unregister " + other.name() + "'");
+						+ ". If that host is gone for good, run 'dockermod nodes unregister " + other.name() + "'");
 			}
 			if (other.state() == NodeState.UP && !other.name().equals(host)
 					&& this.facts.at(other.name(), path).hasContent()) {

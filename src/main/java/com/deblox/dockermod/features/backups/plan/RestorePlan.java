@@ -362,7 +362,7 @@ public final class RestorePlan {
 
 	private void reportHomeless(String service) {
 		String reason = "no available host meets the constraints of the service " + service
-				+ ": name the successor of a lost host with 'dockermod unregister LOST --successor NODE', or add such a host";
+				+ ": name the successor of a lost host with 'dockermod nodes unregister LOST --successor NODE', or add such a host";
 		boolean loadsOthers = outlastsFailedDump() && !loadable().isEmpty();
 		if (!this.deploy.containers().isEmpty() || (loaders().contains(service) && !loadsOthers)) {
 			throw RestoreRefusals.because(reason + ", or restore only the data with --folders");

@@ -58,7 +58,7 @@ public final class RestoreRefusals {
 		for (NodeName node : holders) {
 			if (facts.lost().contains(node)) {
 				throw because(node + " is lost, and can return with its volume " + name
-						+ ". If that host is gone for good, run 'dockermod unregister " + node + "'");
+						+ ". If that host is gone for good, run 'dockermod nodes unregister " + node + "'");
 			}
 			if (!request.options().replaces()) {
 				throw DataHost.refusal(HostVolumes.exists(name, node).getMessage() + (request.options().starts()

@@ -117,7 +117,7 @@ public record RestoreRequest(BackupManifest manifest, RestoreOptions options, No
 	public SavedProject projectToStart() {
 		if (this.project == null) {
 			throw RestoreRefusals.because(this.options.replaces()
-					? "--replace needs a project's compose files, which the archive lacks: save today's data with 'dockermod backup', remove it, and restore with --folders in place of --replace"
+					? "--replace needs a project's compose files, which the archive lacks: save today's data with 'dockermod backups create', remove it, and restore with --folders in place of --replace"
 					: "the archive names no compose files. It is not of a project, an older version "
 							+ "made it, or they were not all in the project's folder on its host: restore it with --folders in "
 							+ "place of --start, and run 'docker compose up -d'");

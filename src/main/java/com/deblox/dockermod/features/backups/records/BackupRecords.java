@@ -158,7 +158,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.toList();
 		if (named.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null, "No lost project has the name " + order.name()
-					+ ": 'dockermod backup --all --dry-run -o .' names those that it misses");
+					+ ": 'dockermod backups create --all --dry-run -o .' names those that it misses");
 		}
 		named.forEach((last) -> this.map.put(last.on(null)));
 	}
@@ -224,12 +224,14 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.values()
 			.stream()
 			.filter((last) -> !last.error().isEmpty())
-			.forEach((last) -> this.subjects.find(last.subject())
-				.ifPresent((found) -> missing.put(last.subject(),
-						Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
-								last.subject().owner(), Instant.ofEpochMilli(last.changed()),
-								describe(last.subject(), last) + ": fix the error, and repeat 'dockermod backup'",
-								last.error()))));
+			.forEach(
+					(last) -> this.subjects.find(last.subject())
+						.ifPresent((found) -> missing.put(last.subject(),
+								Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
+										last.subject().owner(), Instant.ofEpochMilli(last.changed()),
+										describe(last.subject(), last)
+												+ ": fix the error, and repeat 'dockermod backups create'",
+										last.error()))));
 		Duration maxAge = this.maxAge;
 		if (maxAge != null) {
 			for (BackupSubjects.Found project : this.subjects.projects()) {
@@ -239,7 +241,8 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 				if (!due.isAfter(this.clock.instant()) && project.hasData() && !isCopy(project.subject())) {
 					missing.putIfAbsent(project.subject(), Problem.of(Problem.Kind.BACKUP_OVERDUE, project.home(),
 							project.subject().title(), project.subject().owner(), due,
-							describe(project.subject(), last) + ": check the job that runs 'dockermod backup'", ""));
+							describe(project.subject(), last) + ": check the job that runs 'dockermod backups create'",
+							""));
 				}
 			}
 		}

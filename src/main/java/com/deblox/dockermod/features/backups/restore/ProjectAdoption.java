@@ -55,10 +55,10 @@ public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectStar
 	void checkHome(SavedProject saved, boolean replaces) {
 		List<String> homes = this.catalog.homesOf(this.reader.idOf(saved).name(), saved.owner());
 		if (!homes.isEmpty() && !homes.contains(this.self.value())) {
-			throw RestoreRefusals
-				.because(saved.name() + " still has containers, volumes or networks on " + String.join(", ", homes)
-						+ ": name that node after the file. If its host is gone for good, run 'dockermod unregister "
-						+ homes.getFirst() + "'");
+			throw RestoreRefusals.because(saved.name() + " still has containers, volumes or networks on "
+					+ String.join(", ", homes)
+					+ ": name that node after the file. If its host is gone for good, run 'dockermod nodes unregister "
+					+ homes.getFirst() + "'");
 		}
 		if (!replaces && !containersOf(saved).isEmpty()) {
 			throw RestoreRefusals.because("the project " + saved.name()

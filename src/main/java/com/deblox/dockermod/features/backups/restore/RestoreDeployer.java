@@ -92,7 +92,7 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 	private static String adviseSkip(DeployDataSteps data) {
 		List<String> failed = data.failed().stream().filter((service) -> !data.skipped().contains(service)).toList();
 		return failed.isEmpty() ? "" : "\nTo restore the data and leave " + String.join(", ", failed)
-				+ " stopped, add --skip " + String.join(" --skip ", failed) + " to 'dockermod restore'.";
+				+ " stopped, add --skip " + String.join(" --skip ", failed) + " to 'dockermod backups restore'.";
 	}
 
 	/** No later deploy finds an anonymous volume that no container mounts. */

@@ -131,7 +131,7 @@ public final class RestoreProgress {
 		}
 		catch (IOException | JacksonException ex) {
 			throw new EngineException(ErrorCode.NODE_LEFT, response.node(), response.node()
-					+ " was lost during the restore. It goes on, or rolls back if it has died: 'dockermod rollback --list' and 'dockermod ps -a' show the result",
+					+ " was lost during the restore. It goes on, or rolls back if it has died: 'dockermod history' and 'dockermod ps -a' show the result",
 					ex);
 		}
 	}

@@ -35,7 +35,7 @@ public final class FailedDeploys implements ProblemSource {
 		ProjectId project = deploy.project();
 		return Problem.of(Problem.Kind.DEPLOY_FAILED, new NodeName(project.node()),
 				project.name() + " on " + project.node(), project.owner(), Instant.ofEpochMilli(deploy.began()),
-				"'dockermod rollback " + project.name() + " --show " + deploy.number() + "' "
+				"'dockermod history -p " + project.name() + " " + deploy.number() + "' "
 						+ (project.owner().isEmpty() ? "says" : "tells its owner " + project.owner())
 						+ " why, and which version runs",
 				failure.error());

@@ -133,7 +133,7 @@ public final class JournalWriter {
 	public void checkOwn() {
 		if (this.history.isTakenOver(this.first)) {
 			throw DeployFailure.partial(this.places.self()
-					+ " was cut off, and another node has taken over the project meanwhile: 'dockermod rollback --list' shows which version runs.",
+					+ " was cut off, and another node has taken over the project meanwhile: 'dockermod history' shows which version runs.",
 					List.of());
 		}
 	}

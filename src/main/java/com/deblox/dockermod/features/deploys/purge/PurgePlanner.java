@@ -134,8 +134,9 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 	}
 
 	public static EngineException unavailable(NodeName host, ProjectId project) {
-		return new EngineException(ErrorCode.CONFLICT, null, host + " does not answer, and can have parts of "
-				+ project.name() + ": bring that host back, or give it up with 'dockermod unregister " + host + "'");
+		return new EngineException(ErrorCode.CONFLICT, null,
+				host + " does not answer, and can have parts of " + project.name()
+						+ ": bring that host back, or give it up with 'dockermod nodes unregister " + host + "'");
 	}
 
 	private void checkIdle(ProjectId project, List<HostObjects> hosts) {

@@ -139,7 +139,7 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 			.findFirst()
 			.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null,
 					"The cluster has no " + ((to != null) ? "deploy " + BadRequests.shown(to) : "earlier deploy")
-							+ " of " + project.name() + ": 'dockermod rollback --list " + project.name()
+							+ " of " + project.name() + ": 'dockermod history -p " + project.name()
 							+ "' shows those that it has"));
 
 		return repeat(earlier, json, context);

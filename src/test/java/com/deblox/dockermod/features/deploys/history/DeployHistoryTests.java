@@ -82,7 +82,7 @@ class DeployHistoryTests {
 		assertThat(new FailedDeploys(this.history).problems()).map(Problem::reason)
 			.singleElement()
 			.asString()
-			.contains(" --show 7'");
+			.contains("'dockermod history -p ", " 7'");
 		this.history.put(deploy(SHOP, 8, "x"));
 		assertThat(new FailedDeploys(this.history).problems()).isEmpty();
 	}

@@ -150,7 +150,8 @@ class ChangesLabTests extends LabTests {
 
 	private static void assertOnlyDatabaseWaits(Dockermod command, String version) {
 		assertThat(command.status()).as(command.toString()).isEqualTo(4);
-		assertThat(command.err()).contains("db: shop-db-1", "is on node3, which is lost", "dockermod unregister node3")
+		assertThat(command.err())
+			.contains("db: shop-db-1", "is on node3, which is lost", "dockermod nodes unregister node3")
 			.doesNotContain("web:");
 		assertThat(versions()).containsExactly("shop-web-1 " + version, "shop-web-2 " + version,
 				"shop-web-3 " + version);

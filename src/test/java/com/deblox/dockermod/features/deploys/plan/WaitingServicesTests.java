@@ -68,7 +68,7 @@ class WaitingServicesTests {
 	@Test
 	void markWhenNoServiceIsLeftRefusesWithTheWayOut() {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> mark("db", Action.CREATE))
-			.withMessageContainingAll("all its services", "dockermod unregister home");
+			.withMessageContainingAll("all its services", "dockermod nodes unregister home");
 	}
 
 	@Test
@@ -76,7 +76,7 @@ class WaitingServicesTests {
 		new WaitingServices(SHOP, true, List.of()).checkRollsOut(true, true);
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> new WaitingServices(SHOP, false, List.of()).checkRollsOut(true, false))
-			.withMessageContaining("dockermod unregister home");
+			.withMessageContaining("dockermod nodes unregister home");
 	}
 
 	private static ContainerSummary container(String service, String host, boolean writes) {

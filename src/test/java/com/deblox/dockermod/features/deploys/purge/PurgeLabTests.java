@@ -153,7 +153,7 @@ class PurgeLabTests extends LabTests {
 		this.shop.run("backup", "shop", "--stop", "-o", this.folder.resolve("shop.tar").toString());
 		breaks("stop", "node3");
 		await(90).until(() -> node1.stateOf("node3").equals("lost"));
-		assertThat(purge(node1).err()).contains("dockermod unregister node3");
+		assertThat(purge(node1).err()).contains("dockermod nodes unregister node3");
 		this.shop.run("unregister", "node3");
 		String[] backup = { "backup", "--all", "--dry-run", "-o", this.folder.toString() };
 		await(30).untilAsserted(() -> assertThat(Dockermod.run(node1, backup).toString()).contains("shop was lost"));
