@@ -19,7 +19,8 @@ class ServerMountsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "PGDATA=/data/18,/other,'',false,2", "A=1,/other,mariadb:/data,false,2", "A=1,/data,'',true,2",
-			"A=1,/data,'',false,0", "A=1,/data,sqlite:/data/a.db,true,0", "A=1,/other,wrong,true,0" })
+			"A=1,/data,'',false,0", "A=1,/data,sqlite:/data/a.db,true,0", "A=1,/other,wrong,true,0",
+			"A=1,/data,live,true,0", "PGDATA=/data/18,/other,live,true,2" })
 	void findKnowsADatabaseByItsImageOrItsLabel(String variable, String volume, String label, boolean isCopied,
 			int found) {
 		JsonNode json = JsonMapper.shared()

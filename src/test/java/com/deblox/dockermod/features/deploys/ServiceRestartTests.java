@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class RestartTests {
+class ServiceRestartTests {
 
 	private final Shop shop = Shop.running();
 
