@@ -61,27 +61,10 @@ class DebianDocsLabTests {
 		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		List<DebianHost> hosts = hostsWithTheirNames();
 		hosts.forEach(DebianHost::installCompose);
-		if (page.hasCommand(PLACE, "dockermod deploy")) {
-			hosts.forEach((host) -> load(host, this.lab.standIns()));
-		}
-		if (page.hasCommand(PLACE, "dockermod ingress add")) {
-			this.lab.run("ingress");
-			hosts.forEach((host) -> load(host, this.lab.folder().resolve("traefik.tar").toString()));
-		}
 		for (Part part : parts(page.commands(PLACE))) {
-			String off = part.fences().getFirst().off();
-			if (!off.isEmpty()) {
-				hosts.get(NAMES.indexOf(off)).off();
-			}
 			DebianHost host = hosts.get(NAMES.indexOf(part.host()));
 			new PageRun(page, PART_SECONDS, SCRIPT, "on-debian", host.name()).in(host.root()).run(part.fences());
 		}
-	}
-
-	/** The hosts reach no registry. */
-	private static void load(DebianHost host, String archive) {
-		Lab.execute(List.of("install", "-D", archive, host.root().resolve("var/tmp/images.tar").toString()));
-		host.shell("docker load --quiet --input /var/tmp/images.tar");
 	}
 
 	/** Consecutive commands on one host run in one shell. */
@@ -89,7 +72,7 @@ class DebianDocsLabTests {
 		List<Part> parts = new ArrayList<>();
 		for (Fence fence : fences) {
 			for (String host : fence.hosts().isEmpty() ? List.of(NAMES.getFirst()) : fence.hosts()) {
-				if (parts.isEmpty() || !parts.getLast().host().equals(host) || !fence.off().isEmpty()) {
+				if (parts.isEmpty() || !parts.getLast().host().equals(host)) {
 					parts.add(new Part(host, new ArrayList<>()));
 				}
 				parts.getLast().fences().add(fence);

@@ -100,7 +100,7 @@ class DocsLabTests extends LabTests {
 
 	/** The other pages repeat the paths of their features' own tests. */
 	private static boolean isMain(Page page) {
-		return Stream.of("README.md", "api.md", "docker.md").anyMatch(page.path()::endsWith);
+		return Stream.of("try.md", "api.md", "docker.md").anyMatch(page.path()::endsWith);
 	}
 
 	@ParameterizedTest

@@ -82,13 +82,6 @@ public record Page(Path path, List<String> lines, List<Fence> fences, Map<String
 		return names == null || List.of(names.split(",", -1)).contains(this.path.getFileName().toString());
 	}
 
-	/** Whether a line of the fences for a place begins with some words. */
-	boolean hasCommand(String place, String words) {
-		return commands(place).stream()
-			.flatMap((fence) -> fence.text().stream())
-			.anyMatch((line) -> line.startsWith(words));
-	}
-
 	public static Page read(Path path) {
 		try {
 			return parse(path, Files.readAllLines(path));

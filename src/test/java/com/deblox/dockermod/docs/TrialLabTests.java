@@ -60,7 +60,7 @@ class TrialLabTests extends LabTests {
 		assertThat(asUser("curl -fsS 127.0.0.1:8081/ui/")).contains("<html");
 		assertThat(asUser("curl -si 127.0.0.1:8081/containers/json")).startsWith("HTTP/1.1 401");
 		assertThat(asUser("curl -fsS -u dm:$(script/cluster token) 127.0.0.1:8081/cluster/nodes")).contains(Lab.NODES);
-		followReadme();
+		followPages();
 		loseHost();
 		asUser("script/cluster down");
 		assertThat(asUser(OBJECTS)).isEqualTo(before);
@@ -68,9 +68,10 @@ class TrialLabTests extends LabTests {
 		awaitWhole();
 	}
 
-	private void followReadme() {
+	private void followPages() {
 		assertThat(asUser(fences("README.md", "clone").get(1))).contains(Lab.NODES).contains("\"statusCode\":201");
-		assertThat(asUser("script/cluster shell node1 bash -ec \"$1\"", String.join("\n", fences("README.md", "lab"))))
+		String deploys = String.join("\n", fences("docs/try.md", "lab"));
+		assertThat(asUser("script/cluster shell node1 bash -ec \"$1\"", deploys))
 			.contains("Started on node2", "Started on node3", "The deploy is rolled back", "exit status 1");
 		await(60).ignoreExceptions()
 			.until(() -> !asUser("script/cluster docker exec site-web-1 wget -T 5 -qO- site-web-2/hostname").isBlank());

@@ -62,6 +62,33 @@ class InstallLabTests {
 						""");
 	}
 
+	@Test
+	void userFollowsTutorialAndDeploysProjectOfReadme() throws Exception {
+		this.lab.run("servers", "2");
+		Page page = Page.read(Path.of("docs/tutorial.md"));
+		List<Page.Fence> fences = page.commands("servers");
+		int loss = fences.stream().map(Page.Fence::off).toList().indexOf("host-b");
+		List<Page.Fence> before = new ArrayList<>(fences.subList(0, loss));
+		before.add(fence(page.lines().size(), "(export -p; declare -f site; echo cd $PWD) >~/shell"));
+		run(page, before);
+		this.lab.run("debian-off", "debian2");
+		List<Page.Fence> after = new ArrayList<>(fences.subList(loss, fences.size()));
+		after.addFirst(fence(1, "source ~/shell"));
+		run(page, after);
+		deployProjectOfReadme();
+	}
+
+	private static void deployProjectOfReadme() throws Exception {
+		Page page = Page.read(Path.of("README.md"));
+		Page.Fence file = page.fences().stream().filter((it) -> it.language().equals("yaml")).findFirst().orElseThrow();
+		String text = String.join("\n", file.text());
+		follow(page, "mkdir ~/shop && cd ~/shop\ncat >compose.yaml <<'END'\n" + text + "\nEND", """
+				curl --insecure --connect-to ::host-a: https://shop.example.com
+				dockermod --context production run analyze
+				dockermod --context production backups create -o ~/shop.tar
+				""");
+	}
+
 	/** The lab has no route to the internet, where nobody uses these addresses. */
 	@Test
 	void installGoesOnAfterFailureAndOpensOnlyEncryptedPortsAtPublicAddresses() throws Exception {
@@ -87,7 +114,10 @@ class InstallLabTests {
 	}
 
 	private static void follow(String name, String before, String after) throws Exception {
-		Page page = Page.read(Path.of("docs", name));
+		follow(Page.read(Path.of("docs", name)), before, after);
+	}
+
+	private static void follow(Page page, String before, String after) throws Exception {
 		List<Page.Fence> fences = new ArrayList<>(page.commands("servers"));
 		fences.addFirst(fence(1, FUNCTIONS + before));
 		fences.add(fence(page.lines().size(), after));
