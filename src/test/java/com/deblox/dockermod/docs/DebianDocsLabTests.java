@@ -38,21 +38,8 @@ class DebianDocsLabTests {
 		this.lab.run("debian-off");
 	}
 
-	/** The pages, without those whose commands are all on a longer one. */
 	static Stream<Page> pages() {
-		return Page.run(PLACE).filter((page) -> Page.run(PLACE).noneMatch((other) -> isPartOf(page, other)));
-	}
-
-	private static boolean isPartOf(Page page, Page other) {
-		return commands(page).size() < commands(other).size() && commands(other).containsAll(commands(page));
-	}
-
-	private static List<String> commands(Page page) {
-		return page.commands(PLACE)
-			.stream()
-			.flatMap((fence) -> fence.text().stream())
-			.map((line) -> line.replaceFirst("\\s+#.*", ""))
-			.toList();
+		return Page.run(PLACE);
 	}
 
 	@ParameterizedTest
@@ -61,7 +48,16 @@ class DebianDocsLabTests {
 		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		List<DebianHost> hosts = hostsWithTheirNames();
 		hosts.forEach(DebianHost::installCompose);
-		for (Part part : parts(page.commands(PLACE))) {
+		Page setup = Page.read(Path.of("docs/by-hand.md"));
+		if (!page.equals(setup)) {
+			// install, create and join
+			follow(setup, setup.commands(PLACE).subList(0, 3), hosts);
+		}
+		follow(page, page.commands(PLACE), hosts);
+	}
+
+	private static void follow(Page page, List<Fence> fences, List<DebianHost> hosts) throws Exception {
+		for (Part part : parts(fences)) {
 			DebianHost host = hosts.get(NAMES.indexOf(part.host()));
 			new PageRun(page, PART_SECONDS, SCRIPT, "on-debian", host.name()).in(host.root()).run(part.fences());
 		}

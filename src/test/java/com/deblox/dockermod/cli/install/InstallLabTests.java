@@ -63,7 +63,7 @@ class InstallLabTests {
 	}
 
 	@Test
-	void userFollowsTutorialAndDeploysProjectOfReadme() throws Exception {
+	void userFollowsTutorialReadmeAndRecipeForPreviews() throws Exception {
 		this.lab.run("servers", "2");
 		Page page = Page.read(Path.of("docs/tutorial.md"));
 		List<Page.Fence> fences = page.commands("servers");
@@ -76,6 +76,23 @@ class InstallLabTests {
 		after.addFirst(fence(1, "source ~/shell"));
 		run(page, after);
 		deployProjectOfReadme();
+		previewPullRequest();
+	}
+
+	private static void previewPullRequest() throws Exception {
+		Page page = Page.read(Path.of("docs/recipes.md"));
+		Page.Fence deploy = page.commands("servers").getFirst();
+		Page.Fence purge = page.commands("servers").getLast();
+		Page.Fence before = fence(1, FUNCTIONS + "export DOCKER_CONTEXT=production; mkdir ~/pr && cd ~/pr");
+		Page.Fence served = fence(deploy.line() + 1, """
+				curl --insecure --connect-to ::host-a: https://pr-42.preview.example.com
+				docker volume inspect pr-42_uploads
+				""");
+		Page.Fence gone = fence(purge.line() + 1, """
+				left=$(docker ps -a && docker volume ls && docker network ls)
+				[[ $left == *shop_data* && $left != *pr-42* ]]
+				""");
+		run(page, List.of(before, deploy, served, purge, gone));
 	}
 
 	private static void deployProjectOfReadme() throws Exception {
