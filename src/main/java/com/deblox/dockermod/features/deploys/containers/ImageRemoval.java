@@ -82,7 +82,9 @@ public record ImageRemoval(DeployImages images, Supplier<Stream<Deploy>> staying
 			.flatMap((deploy) -> deploy.images().values().stream())
 			.map(Deploy.Image::id)
 			.collect(Collectors.toSet());
-		return get(DockerPath.of("images", "json").withFilter("label", List.of(Labels.PROJECT)))
+		// with the classic builder, compose sets only the second label
+		return Stream.of(Labels.PROJECT, "com.docker.compose.image.builder")
+			.flatMap((label) -> get(DockerPath.of("images", "json").withFilter("label", List.of(label))))
 			.flatMap(JsonNode::valueStream)
 			.map(ImageSummary::new)
 			.filter((row) -> !row.hasTag() && !needed.contains(row.id()))
