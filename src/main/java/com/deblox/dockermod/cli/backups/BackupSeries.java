@@ -95,7 +95,11 @@ final class BackupSeries {
 				"cannot list what to back up: upgrade it first");
 	}
 
-	/** Begins with the administrators' projects, because users can delay all others. */
+	/**
+	 * Saves one subject at a time, because restic tags a snapshot only while nothing else
+	 * writes. So the users' projects come last, and of those, the ones that may hang
+	 * again.
+	 */
 	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
 		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
 		BusyWait busy = new BusyWait(this::list, (one) -> save(one, false), this::isComplete, clock, this.output);
@@ -103,7 +107,8 @@ final class BackupSeries {
 		subjects.stream().filter(isFirst).filter(this::isDue).forEachOrdered(busy::attempt);
 		List<BackupSubject> rest = subjects.stream()
 			.filter(isFirst.negate())
-			.sorted(Comparator.comparing(BackupSubject::isProject))
+			.sorted(Comparator.comparing(BackupSubject::isProject)
+				.thenComparing((one) -> one.isProject() && !this.destination.hasWorkedLastNight(one)))
 			.toList();
 		if (busy.hasAny() || !rest.isEmpty()) {
 			this.destination.beforeDelays(subjects, errors.isEmpty());
@@ -179,6 +184,10 @@ final class BackupSeries {
 		/** Finds a complete backup that makes a new one needless. */
 		default Optional<StoredBackup> findRecent(BackupSubject subject) {
 			return Optional.empty();
+		}
+
+		default boolean hasWorkedLastNight(BackupSubject subject) {
+			return true;
 		}
 
 		/**

@@ -27,6 +27,8 @@ final class NightlyJob implements BackupSeries.Destination {
 	/** The timers of two hosts fire within this time of each other. */
 	private static final Duration RECENT = Duration.ofMinutes(30);
 
+	private static final Duration LAST_NIGHT = Duration.ofHours(36);
+
 	private final BackupOutput output;
 
 	private final Clock clock;
@@ -233,6 +235,13 @@ final class NightlyJob implements BackupSeries.Destination {
 	@Override
 	public Optional<StoredBackup> findRecent(BackupSubject subject) {
 		return this.recent.reversed().stream().filter((one) -> one.subject().equals(subject)).findFirst();
+	}
+
+	@Override
+	public boolean hasWorkedLastNight(BackupSubject subject) {
+		Instant since = this.clock.instant().minus(LAST_NIGHT);
+		return this.before.stream()
+			.anyMatch((one) -> one.subject().equals(subject) && one.isComplete() && one.time().isAfter(since));
 	}
 
 	/** The job saves this part again at its end, with the secrets of all archives. */

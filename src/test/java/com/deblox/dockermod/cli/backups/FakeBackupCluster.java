@@ -175,7 +175,7 @@ final class FakeBackupCluster implements AutoCloseable {
 
 	private static List<Map<String, String>> subjects(Set<String> projects) {
 		return projects.stream()
-			.map((name) -> Map.of("kind", "project", "name", name, "owner", name.equals("anns") ? "ann" : ""))
+			.map((name) -> Map.of("kind", "project", "name", name, "owner", name.startsWith("anns") ? "ann" : ""))
 			.toList();
 	}
 

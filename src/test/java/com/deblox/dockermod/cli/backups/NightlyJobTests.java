@@ -108,6 +108,17 @@ class NightlyJobTests {
 	}
 
 	@Test
+	void projectOfAUserThatHasFailedComesLastInTheNextNight() {
+		this.cluster.projects.put("anns", "posts");
+		this.cluster.projects.put("anns2", "pages");
+		this.cluster.incomplete.add("anns");
+		this.host.run(4, "backups run");
+		this.host.run(4, "backups run");
+		assertThat(this.cluster.steps).filteredOn((step) -> step.startsWith("save anns"))
+			.containsExactly("save anns", "save anns2", "save anns2", "save anns");
+	}
+
+	@Test
 	void jobReturnsAfterADeployAndAfterACommandThatHasSpoiledItsBackup() {
 		this.cluster.changing.add("shop");
 		this.cluster.withCommands.add("wiki");
@@ -163,7 +174,7 @@ class NightlyJobTests {
 	@Test
 	void failedTryFailsTheJobAndTheNextOneRuns() {
 		after("confirm shop", () -> this.cluster.refused.add("shop"));
-		assertThat(this.host.run(4, "backups run --try")).contains("The try of shop has failed");
+		assertThat(this.host.run(4, "backups run --try")).contains("The trial of shop has failed");
 		assertThat(this.host.backups()).contains("shop,complete,failed", "wiki,complete,worked");
 		assertThat(this.cluster.restored).containsExactly("wiki");
 	}
