@@ -74,7 +74,7 @@ public record Dockermod(int status, String out, String err) {
 		ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
 		builder.environment().put("DOCKERMOD_NODE", node.uri());
 		builder.environment().put("DOCKERMOD_TOKEN", node.token());
-		if (Stream.of(words).anyMatch(List.of("deploy", "rollback", "secret")::contains)) {
+		if (Stream.of(words).anyMatch(List.of("deploy", "rollback", "secret", "logs")::contains)) {
 			// these run docker compose
 			builder.environment().put("DOCKER_CONFIG", Docker.CONFIG);
 		}
