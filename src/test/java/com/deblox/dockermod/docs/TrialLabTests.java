@@ -71,8 +71,8 @@ class TrialLabTests extends LabTests {
 	private void followPages() {
 		assertThat(asUser(fences("README.md", "clone").get(1))).contains(Lab.NODES).contains("\"statusCode\":201");
 		String deploys = String.join("\n", fences("docs/try.md", "lab"));
-		assertThat(asUser("script/cluster shell node1 bash -ec \"$1\"", deploys))
-			.contains("Started on node2", "Started on node3", "The deploy is rolled back", "exit status 1");
+		assertThat(asUser("script/cluster shell node1 bash -ec \"$1\"", deploys)).contains("Started on node2",
+				"Started on node3", "The deploy is rolled back", "exit status 1");
 		await(60).ignoreExceptions()
 			.until(() -> !asUser("script/cluster docker exec site-web-1 wget -T 5 -qO- site-web-2/hostname").isBlank());
 	}

@@ -46,9 +46,9 @@ final class BackupTries {
 			table.row(subject.kind(), subject.fullName(),
 					outcome.result() + (outcome.untried().isEmpty() ? "" : ". " + outcome.untried()));
 			step("The copy of " + subject.fullName() + " is not removed yet", this.client::removeCopies);
-			step("The repository lacks the result of the try of " + subject.fullName(),
+			step("The repository lacks the result of the trial of " + subject.fullName(),
 					() -> this.repository.noteTry(backup, outcome.result()));
-			step("The cluster lacks the result of the try of " + subject.fullName(),
+			step("The cluster lacks the result of the trial of " + subject.fullName(),
 					() -> this.client.reportRestore(subject, outcome.result().equals(StoredBackup.WORKED),
 							outcome.error(), outcome.untried()));
 		}
@@ -75,7 +75,7 @@ final class BackupTries {
 			return attempt(backup);
 		}
 		catch (CommandException ex) {
-			fail("The try of " + backup.subject().fullName() + " has failed", ex);
+			fail("The trial of " + backup.subject().fullName() + " has failed", ex);
 			return new Outcome(StoredBackup.FAILED, ex.getMessage(), "");
 		}
 	}

@@ -121,7 +121,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			if (Files.notExists(settings.file())) {
 				settings.write();
 			}
-			throw new CommandException(ExitStatus.FAILED, "The nightly job could not open " + settings
+			throw new CommandException(ExitStatus.FAILED, "The nightly backup could not open " + settings
 					+ ", because it has no terminal, no SSH agent, and only the variables in " + settings.file()
 					+ ": give this user an SSH key without a passphrase, or add the missing variable to that file, and repeat the setup.\n"
 					+ ex.getMessage(), ex);
@@ -179,7 +179,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			client.expect(false);
 		}
 		return say("The cluster expects no nightly backup"
-				+ (hadTimer ? ", and this host makes none." : ". Remove its job from cron."));
+				+ (hadTimer ? ", and this host makes none." : ". Remove it from cron."));
 	}
 
 	@Command(description = "Writes the value that a secret had in a project's backup to standard output.")

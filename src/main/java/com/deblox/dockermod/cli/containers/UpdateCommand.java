@@ -36,7 +36,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 @Command(name = "update",
 		description = "Replaces containers by new ones with a newer image or other settings, one after the other. If a new one "
 				+ "does not run, the old one runs again, and the rest stays as it is. In a compose project, it follows depends_on, "
-				+ "with its jobs and restarts.",
+				+ "with its init services and restarts.",
 		exitCodeList = { "0:success", "1:a container was not updated", "2:wrong usage",
 				"3:no node answered, or its response broke off",
 				"4:a node or a registry did not answer, or a container that ran before does not run: standard error names it" },
@@ -162,7 +162,7 @@ public final class UpdateCommand implements Callable<Integer> {
 			this.parent.out()
 				.printNow(text(step, "name") + " on " + text(step, "dockerInstance")
 						+ (text(step, "step").equals("job")
-								? " is a job, and runs before an update of what depends on it."
+								? " is an init service, and runs before an update of what depends on it."
 								: " restarts after an update of what it depends on."));
 		}
 		for (JsonNode image : result.path("images")) {

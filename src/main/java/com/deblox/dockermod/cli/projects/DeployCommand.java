@@ -50,7 +50,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 				"4:the project is neither as it was nor as it should be: standard error says which version runs" },
 		footer = { "",
 				"The command needs 'docker compose', and finds the project as that does. It sends the compose files, "
-						+ "the files that they name or mount, the folders that all services mount with :ro, the "
+						+ "the files that they name or mount, the mounted folders to which no service can write, the "
 						+ "variables that the files use, and your logins for the registries of the images. These "
 						+ "replace all files that the cluster has of the project. A folder that a service may write "
 						+ "to is never sent, and a mount of an absolute path outside the project directory is one of the host.",

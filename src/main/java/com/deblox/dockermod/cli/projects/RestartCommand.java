@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 				"3:no node answered, or its response broke off",
 				"4:the project is neither as it was nor as it should be: standard error says why" },
 		footer = { "",
-				"Unlike 'docker compose restart', it creates new containers, so only the data in volumes and mounted folders stays. It runs no job, such as a migration. Ctrl-C leaves the restart running." })
+				"Unlike 'docker compose restart', it creates new containers, so only the data in volumes and mounted folders stays. It runs no init service, such as a migration. Ctrl-C leaves the restart running." })
 public final class RestartCommand implements Callable<Integer> {
 
 	@ParentCommand

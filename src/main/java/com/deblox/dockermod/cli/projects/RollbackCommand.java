@@ -56,8 +56,8 @@ public final class RollbackCommand implements Callable<Integer> {
 	@Option(names = "--show", paramLabel = "NUMBER", description = "The same as 'dockermod history NUMBER'")
 	private @Nullable Integer show;
 
-	@Option(names = "--skip", paramLabel = "JOB",
-			description = "Do not run this job, such as a migration that refuses a newer schema")
+	@Option(names = "--skip", paramLabel = "SERVICE",
+			description = "Do not run this init service, such as a migration that refuses a newer schema")
 	private List<String> skipped = new ArrayList<>();
 
 	@Mixin

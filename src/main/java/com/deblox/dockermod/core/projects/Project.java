@@ -119,7 +119,7 @@ public record Project(List<ContainerDetails> containers) {
 	public void checkRestartable(ContainerDetails container) {
 		if (container.isRunningOrRestarting() && (isOneOff(container) || isJob(container))) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
-					container.name() + " is " + (isOneOff(container) ? "a one-off command" : "a job")
+					container.name() + " is " + (isOneOff(container) ? "a one-off command" : "an init service")
 							+ " of compose, and would start again from its beginning: wait for its end");
 		}
 	}

@@ -248,8 +248,8 @@ final class ProjectUpdate {
 		EngineClient client = client(job);
 		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).exitCode(0);
 		if (code != 0 && !changing.contains(job.id()) && !this.order.around().repeatsFailedJobs()) {
-			throw new DaemonError(ErrorCode.CONFLICT.status(),
-					"The job " + job.name() + " has failed with this image before: 'dockermod update' tries it again");
+			throw new DaemonError(ErrorCode.CONFLICT.status(), "The init service " + job.name()
+					+ " has failed with this image before: 'dockermod update' tries it again");
 		}
 		NodeResponse replaced = changing.contains(job.id()) ? replace(job, changeOf(job)) : null;
 		if (replaced != null && replaced.isError()) {
@@ -262,7 +262,7 @@ final class ProjectUpdate {
 				new StartupCheck(client).await(now.id());
 			}
 			catch (DaemonError ex) {
-				throw new DaemonError(ex.status(), "The job " + job.name()
+				throw new DaemonError(ex.status(), "The init service " + job.name()
 						+ " has failed, so what depends on it stays as it is: " + ex.getMessage());
 			}
 		}

@@ -58,7 +58,7 @@ class ProjectTests {
 		this.project.containers().forEach(this.project::checkRestartable);
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> this.project.checkRestartable(container("migrate", "", "running")))
-			.withMessageContaining("migrate is a job");
+			.withMessageContaining("migrate is an init service");
 	}
 
 	private static ObjectNode labelsOf(ContainerDetails container) {

@@ -54,14 +54,14 @@ class ProjectUpdateLabTests extends LabTests {
 		// busybox is in no registry of the lab
 		String[] update = { "update", "shop-app-1", "import" };
 		assertThat(Dockermod.run(node2, "update", "--dry-run", "shop").out())
-			.contains("shop-migrate-1 on node1 is a job");
+			.contains("shop-migrate-1 on node1 is an init service");
 		assertThat(Dockermod.run(node2, update).status()).isZero();
 		assertThat(log()).as("nothing is newer").containsExactly("migrate 1", "app", "proxy");
 
 		releases.publish("bad", "echo broken; exit 3");
 		Dockermod failed = Dockermod.run(node2, update);
 		assertThat(failed.status()).as(failed.toString()).isEqualTo(1);
-		assertThat(failed.err()).contains("The job shop-migrate-1 has failed", "exit code 3", "broken");
+		assertThat(failed.err()).contains("The init service shop-migrate-1 has failed", "exit code 3", "broken");
 		assertThat(log()).hasSize(3);
 
 		releases.publish("2", "echo migrate 2 >>/data/log");

@@ -241,8 +241,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 				if (!due.isAfter(this.clock.instant()) && project.hasData() && !isCopy(project.subject())) {
 					missing.putIfAbsent(project.subject(), Problem.of(Problem.Kind.BACKUP_OVERDUE, project.home(),
 							project.subject().title(), project.subject().owner(), due,
-							describe(project.subject(), last) + ": check the job that runs 'dockermod backups create'",
-							""));
+							describe(project.subject(), last) + ": check what runs 'dockermod backups create'", ""));
 				}
 			}
 		}
@@ -266,7 +265,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.stream()
 			.map((found) -> Problem.of(Problem.Kind.RESTORE_FAILED, found.home(), last.subject().title(),
 					last.subject().owner(), Instant.ofEpochMilli(restore.ended()),
-					"the try of its last backup has failed: fix the error, and repeat 'dockermod backups run --try'",
+					"the trial of its last backup has failed: fix the error, and repeat 'dockermod backups run --try'",
 					restore.error()));
 	}
 

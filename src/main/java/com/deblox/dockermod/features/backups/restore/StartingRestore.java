@@ -91,8 +91,8 @@ public record StartingRestore(ProjectAdoption projects, RestoreSecrets secrets, 
 			.sorted()
 			.collect(Collectors.joining(", "));
 		if (!services.isEmpty()) {
-			report.warn(BackupTrailer.NOT_TRIED + "Without a health check, the try shows only the start of " + services
-					+ ".");
+			report.warn(BackupTrailer.NOT_TRIED + "Without a health check, the trial shows only the start of "
+					+ services + ".");
 		}
 	}
 

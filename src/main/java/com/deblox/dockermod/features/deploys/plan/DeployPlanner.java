@@ -151,11 +151,11 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		for (String job : goal.request().extras().skipped()) {
 			if (!goal.model().isNeeded(job, Dependency.COMPLETED)) {
 				throw BadRequests.badRequest(BadRequests.shown(job)
-						+ " is no job of that deploy: skip only a service that another one needs with service_completed_successfully");
+						+ " is no init service of that deploy: skip only a service that another one needs with service_completed_successfully");
 			}
 			if (!rollsOut) {
 				throw BadRequests.badRequest("This rollback starts the whole project, so it cannot skip " + job
-						+ ": deploy the old files without that job");
+						+ ": deploy the old files without that service");
 			}
 			steps.computeIfPresent(job, (name, step) -> step.with(Action.KEEP, null, "It is skipped."));
 		}

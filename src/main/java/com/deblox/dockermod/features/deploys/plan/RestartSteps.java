@@ -42,7 +42,7 @@ record RestartSteps(Goal goal, Map<String, List<ContainerSummary>> existing) {
 			if (!all.contains(name)) {
 				throw BadRequests.badRequest("The project " + this.goal.project().name() + " has no service "
 						+ BadRequests.shown(name) + " that keeps running: name one of " + String.join(", ", all)
-						+ ", or start a job with 'dockermod run'");
+						+ ", or start it once with 'dockermod run'");
 			}
 		}
 		return Set.copyOf(named.isEmpty() ? all : named);

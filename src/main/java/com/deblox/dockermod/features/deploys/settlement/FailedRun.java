@@ -60,7 +60,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 				.stream()
 				.filter(this.run::isJob)
 				.forEach((job) -> this.run.progress()
-					.print("If the job " + job + " refuses the newer data, add --skip " + job + "."));
+					.print("If the init service " + job + " refuses the newer data, add --skip " + job + "."));
 		}
 		else if (hasBegun && !this.deploy.described().newImages().isEmpty()) {
 			this.run.progress()

@@ -71,7 +71,7 @@ class BackupRecordsTests {
 		assertThat(recordsAt(25).problems()).isEmpty();
 		assertThat(recordsAt(27).problems()).extracting(Problem::reason)
 			.containsExactly(
-					"the last complete backup of shop is from 2030-01-01T00:00:00Z: check the job that runs 'dockermod backups create'");
+					"the last complete backup of shop is from 2030-01-01T00:00:00Z: check what runs 'dockermod backups create'");
 		this.containers.clear();
 		assertThat(recordsAt(27).problems()).isEmpty();
 	}

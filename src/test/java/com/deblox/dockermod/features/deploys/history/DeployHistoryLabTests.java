@@ -95,7 +95,7 @@ class DeployHistoryLabTests extends LabTests {
 		String volume = DeployLab.docker("inspect", "-f", "{{(index .Mounts 0).Name}}", "shop-db-1");
 		assertThat(deploy(file.formatted("2"))).contains(volume);
 		assertThat(Dockermod.run(node1, "rollback", "shop").out()).contains("--skip migrate");
-		assertThat(Dockermod.run(node1, "rollback", "shop", "--skip=web").err()).contains("is no job");
+		assertThat(Dockermod.run(node1, "rollback", "shop", "--skip=web").err()).contains("is no init service");
 		this.shop.run("rollback", "shop", "--skip=migrate");
 		assertThat(DeployLab.docker("exec", "shop-db-1", "ls", "/data")).isEqualTo("rows");
 		this.shop.run("rollback", "shop", "--skip=migrate");
