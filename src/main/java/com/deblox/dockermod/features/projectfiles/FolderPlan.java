@@ -62,7 +62,8 @@ record FolderPlan(NavigableMap<String, TreeFile> wanted, Set<String> dropped, Ma
 			return Verdict.SAME;
 		}
 		// as with a renewed certificate
-		if (deploy.origin() == Origin.HISTORY && isUnchanged(path) && deploy.isMounted(path)) {
+		if (deploy.origin() == Origin.LAST_DEPLOY
+				|| (deploy.origin() == Origin.HISTORY && isUnchanged(path) && deploy.isMounted(path))) {
 			return Verdict.NEWER;
 		}
 		return (isUntouched(path) && !deploy.isHostSetting(path)) ? Verdict.CHANGE : Verdict.OVERWRITE;

@@ -22,7 +22,12 @@ public enum Origin {
 	OTHER_FOLDER,
 
 	/** A rollback to the files of an earlier deploy. */
-	HISTORY;
+	HISTORY,
+
+	/**
+	 * A restart with the files of the last deploy, which undoes no edit in the folder.
+	 */
+	LAST_DEPLOY;
 
 	/**
 	 * Whether the request has only the wanted texts, and no mounted folders to exchange.
@@ -33,7 +38,7 @@ public enum Origin {
 
 	/** Whether the client has not seen the files that the deploy replaces. */
 	public boolean isRemote() {
-		return this == OTHER_FOLDER || this == HISTORY;
+		return this == OTHER_FOLDER || this == HISTORY || this == LAST_DEPLOY;
 	}
 
 }

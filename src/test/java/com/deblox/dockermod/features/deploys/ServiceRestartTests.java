@@ -29,6 +29,17 @@ class ServiceRestartTests {
 	}
 
 	@Test
+	void restartLeavesAnEditInTheFolderAndDoesNotDeployIt() {
+		String edited = Shop.FILE.formatted("2", "2");
+		this.shop.host.folder.put("compose.yaml", edited);
+		assertThat(restart(false, "web")).isEmpty();
+		this.shop.host.refuses = (request) -> request.operation().name().equals("POST /containers/create");
+		assertThat(restart(false, "web")).contains("not now");
+		assertThat(this.shop.host.folder).containsEntry("compose.yaml", edited);
+		assertThat(this.shop.host.containers()).map((one) -> one.label(Labels.CONFIG_HASH)).containsOnly("1");
+	}
+
+	@Test
 	void restartWithoutNamesReplacesAll() {
 		List<String> before = ids("");
 		assertThat(restart(false)).isEmpty();

@@ -181,14 +181,15 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 			.distinct()
 			.toList();
 		Map<String, String> there = onHost ? read(place, names, context) : Map.of();
-		Origin origin = (earlier != null) ? Origin.HISTORY
+		DeployRequest.Extras extras = DeployRequest.Extras.of(json);
+		Origin origin = (extras.restarted() != null) ? Origin.LAST_DEPLOY : (earlier != null) ? Origin.HISTORY
 				: (place.kind() == Kind.OF_CLIENT) ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
 		ProjectDraft draft = new ProjectDraft(wanted.texts(), ProjectDraft.versionsOf(onHost ? there : place.kept()),
 				onHost, ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept"));
 		DeployRequest.Files sides = new DeployRequest.Files(wanted, ProjectTree.of(lastWritten(place.stored(), there)),
 				there, place.findings());
 		return new DeployRequest(origin, draft, onHost ? layout : layout.withoutFiles(), images, sides,
-				(earlier != null) ? earlier.number() : null, DeployRequest.Extras.of(json));
+				(earlier != null) ? earlier.number() : null, extras);
 	}
 
 	/** Finds the folder of the project, and objects to another folder of its host. */
