@@ -283,7 +283,10 @@ final class DeployFiles {
 			.map(this.project::nameOf)
 			.toList();
 		(envFiles.equals(List.of(".env")) ? List.<String>of() : envFiles).forEach(options.putArray("envFiles")::add);
-		if (!this.project.envFiles().stream().allMatch(this.project::contains)) {
+		// compose finds the .env of the current folder without an option
+		if (this.project.envFiles()
+			.stream()
+			.anyMatch((file) -> !this.project.contains(file) && !file.endsWith(".env"))) {
 			options.put("outerEnvFile", true);
 		}
 		this.project.profiles().forEach(options.putArray("profiles")::add);
