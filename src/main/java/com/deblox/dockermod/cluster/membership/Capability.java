@@ -31,15 +31,6 @@ public enum Capability {
 	 */
 	SITE_OPTIONS,
 
-	/**
-	 * It runs services without containers and detached one-offs, and keeps one-offs from
-	 * the files of databases.
-	 */
-	TASKS,
-
-	/** It runs a service with a schedule at its times, and not at its deploy. */
-	SCHEDULES,
-
 	/** It can deploy in the place of a home whose disk is full. */
 	FULL_HOMES,
 
@@ -48,6 +39,15 @@ public enum Capability {
 
 	/** It tries a nightly backup, and removes the copy of a job that has died. */
 	BACKUP_TRIES,
+
+	/**
+	 * It runs services without containers and detached one-offs, and keeps one-offs from
+	 * the files of databases.
+	 */
+	TASKS,
+
+	/** It runs a service with a schedule at its times, and not at its deploy. */
+	SCHEDULES,
 
 	/** It knows the word {@code live} in the backup label. */
 	LIVE_BACKUPS,

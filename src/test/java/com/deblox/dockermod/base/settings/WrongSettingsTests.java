@@ -108,6 +108,9 @@ class WrongSettingsTests {
 			dockermod.limits.groups | x | is x: use names, each with a value
 			dockermod.backups.max-age | 26 | is out of range: use a time from 1m to 3650d, such as 26h
 			dockermod.backups.dump-time | 0s | is out of range: use a time from 1m to 3650d, such as 26h
+			dockermod.kept-logs.max-age | 400d | is 400d: use 0ms to 365d
+			dockermod.kept-logs.max-size | 10KB | is 10240 bytes: use at least 1MB
+			dockermod.tls.only | some | is some: use true or false
 			dockermod.backups.stop-time | 0s | is out of range: use a time from 1m to 3650d, such as 26h
 			dockermod.ingress.image | a b | is 'a b': use the name of an image, as in traefik:v3.7
 			dockermod.ingress.acme-directory | http://ca.invalid | is http://ca.invalid: use an address that starts with https://
