@@ -62,7 +62,7 @@ class QuietNightLabTests extends AbstractRestoreLabTests {
 		sh("site-web-1",
 				"mkdir /d/cgi-bin; cd /d/cgi-bin; printf '#!/bin/sh\\ndate >$(mktemp /d/photo.XXXXXX) && nc db 5432 </dev/null && echo && echo ok' >upload; chmod +x upload");
 		sh("site-db-1", "psql -U postgres -c 'CREATE TABLE t (n int)'");
-		repeat("site-visitor-1", "wget -T 20 -qO- proxy/cgi-bin/upload");
+		repeat("site-visitor-1", "timeout 20 wget -qO- proxy/cgi-bin/upload");
 		repeat("site-db-1", "psql -U postgres -qAtc \"INSERT INTO t VALUES (1) RETURNING 'ok'\"");
 		assertThat(backups(0, "setup " + this.folder + "/repository")).contains("no container that stops");
 		assertThat(backups(0, "run")).containsPattern("site +complete");
