@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -129,9 +129,11 @@ public final class InstallCommand implements Callable<Integer> {
 
 	private List<PackageFile> findPackages() {
 		CliEnvironment environment = command().environment();
-		List<PackageFile> files = PackageFile.findNewest(this.packages.isEmpty()
-				? Stream.ofNullable(environment.variable("DOCKERMOD_PACKAGES")).map(environment::path).toList()
-				: this.packages);
+		List<PackageFile> files = PackageFile
+			.findNewest(this.packages.isEmpty() ? Optional.ofNullable(environment.variable("DOCKERMOD_PACKAGES"))
+				.map(environment::path)
+				.stream()
+				.toList() : this.packages);
 		require(this.packages.isEmpty() || !files.isEmpty(),
 				"The folder of --package has no dockermod_*.deb: 'script/package' builds one in a clone");
 		return files;

@@ -159,7 +159,8 @@ public final class KeptLogs {
 	}
 
 	private static Stream<Found> logsIn(NodeResponse response) {
-		return Stream.ofNullable(response.json())
+		return Optional.ofNullable(response.json())
+			.stream()
 			.flatMap(JsonNode::valueStream)
 			.map((log) -> new Found(Objects.requireNonNull(response.node()),
 					JsonMapper.shared().treeToValue(log, KeptLog.class)));
