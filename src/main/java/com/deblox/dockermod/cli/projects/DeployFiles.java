@@ -393,13 +393,4 @@ final class DeployFiles {
 		}
 	}
 
-	/** A file that can be read, and that a node does not take as a text. */
-	private static final class Unsendable extends IOException {
-
-		Unsendable(String reason) {
-			super(reason);
-		}
-
-	}
-
 }

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
@@ -298,36 +297,6 @@ public final class ComposeModel {
 	/** Returns the sources of the mounts to which a service may write. */
 	public Set<String> writtenPaths() {
 		return mounts().filter((mount) -> !mount.isReadOnly()).map(ComposeMount::source).collect(Collectors.toSet());
-	}
-
-	/**
-	 * Returns the version of each file, config and secret of a service that compose's
-	 * hash does not cover.
-	 */
-	public Map<String, String> versions(String name, Map<String, String> texts) {
-		JsonNode service = entry("services", name);
-		Map<String, String> versions = new TreeMap<>();
-		for (String section : List.of("configs", "secrets")) {
-			for (JsonNode use : service.path(section)) {
-				versions.put(section + ":" + use.path("source").asString(""), Sha256.hex(contentOf(section, use)));
-			}
-		}
-		List<String> paths = new ArrayList<>(sourcesOf(name).toList());
-		DeployOptions options = DeployOptions.of(texts);
-		List.of(options.unsent(), options.snapshots()).forEach((digests) -> digests.forEach((path, digest) -> {
-			if (!digest.isEmpty() && paths.contains(UnixPaths.resolve(this.folder, path))) {
-				versions.put(path, digest);
-			}
-		}));
-		paths.removeIf((path) -> !UnixPaths.isIn(path, List.of(this.folder))
-				|| (path.equals(this.folder) && writtenPaths().contains(path)));
-		texts.forEach((file, text) -> {
-			if (!file.equals(DeployOptions.FILE) && UnixPaths.isIn(this.folder + "/" + file, paths)) {
-				versions.put(file, Sha256.hex(text));
-			}
-		});
-
-		return versions;
 	}
 
 	/** Returns the owners that the labels of the services name. */

@@ -49,7 +49,7 @@ import org.springframework.context.annotation.Import;
 		DeployTurns.class, DeployDispatch.class, DeployPreparation.class, DeploySequence.class, RestoreSequence.class,
 		ServicePlacement.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
 		LostInputs.class, FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class,
-		DeployAdmission.class, NetworkChanges.class, PurgePlanner.class, PurgeSequence.class,
+		DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class,
 		ComposeFilter.Services.class })
 class DeploysConfiguration {
 

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -29,7 +28,6 @@ import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.deploys.purge.PurgePlanner;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
-import com.deblox.dockermod.features.logs.KeptLogs;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -37,7 +35,6 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.SecretName;
-import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.secrets.Secrets;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
@@ -75,11 +72,11 @@ public final class Projects implements Secrets.Deployments {
 
 	private final HistoryImages images;
 
-	private final SecretStore secrets;
+	private final DeployList list;
 
 	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectPlaces places, ProjectStore store,
-			DeployHistory history, DeployDispatch dispatch, HistoryImages images, SecretStore secrets) {
-		this.secrets = secrets;
+			DeployHistory history, DeployDispatch dispatch, HistoryImages images, DeployList list) {
+		this.list = list;
 		this.images = images;
 		this.dispatch = dispatch;
 		this.history = history;
@@ -173,19 +170,7 @@ public final class Projects implements Secrets.Deployments {
 	 * @param withLogs the number of the one whose logs to add, or {@code null}
 	 */
 	List<Deployed> deploys(Target target, boolean all, @Nullable Long withFiles, @Nullable Long withLogs) {
-		return this.history.ended(find(target))
-			.stream()
-			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
-			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs,
-					(replaced) -> lastLines(deploy.project(), replaced, target.context())))
-			.toList();
-	}
-
-	private Map<String, String> lastLines(ProjectId project, Map<String, String> replaced, RequestContext context) {
-		UnaryOperator<String> conceal = this.secrets.concealer(project.owner(), project.name());
-		Map<String, String> logs = new KeptLogs(this.cluster).lastLines(replaced, context);
-		logs.replaceAll((name, text) -> conceal.apply(text));
-		return logs;
+		return this.list.of(find(target), all, withFiles, withLogs, target.context());
 	}
 
 	/**

@@ -29,7 +29,7 @@ class KeptLogsLabTests extends LabTests {
 			services:
 			  web:
 			    WEB
-			    environment: {V: '%s'}
+			    environment: {V: 'VERSION'}
 			    ports: ['18134:80']
 			  db: {image: busybox, command: [sh, -c, 'echo ready; sleep 1000'], stop_signal: SIGKILL}
 			""";
@@ -54,7 +54,7 @@ class KeptLogsLabTests extends LabTests {
 	}
 
 	private void deploy(String version, int status) throws IOException {
-		this.shop.write("compose.yaml", SITE.formatted(version));
+		this.shop.write("compose.yaml", SITE.replace("VERSION", version));
 		Dockermod deploy = this.shop.tryDeploy();
 		assertThat(deploy.status()).as(deploy.toString()).isEqualTo(status);
 	}

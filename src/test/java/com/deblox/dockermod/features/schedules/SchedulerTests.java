@@ -20,7 +20,6 @@ import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
-import com.nimbusds.oauth2.sdk.id.State;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -95,12 +95,12 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 		}
 		findDrift(id, files, inspect(plans), context).forEach(drift);
 		List<String> errors = new ArrayList<>();
+		model.allServices()
+			.filter(ComposeService::isScheduled)
+			.forEach((job) -> errors.addAll(findUnsavedOfJob(job, model, files, order, plans.values())));
 		model.allServices().forEach((service) -> {
 			String name = service.name();
 			int count = Collections.frequency(replicas, name);
-			if (service.isScheduled()) {
-				errors.addAll(findUnsavedOfJob(service, model, files, order, plans.values()));
-			}
 			if (count >= service.replicas() || isUndeployed(name, count, deployed)) {
 				return;
 			}

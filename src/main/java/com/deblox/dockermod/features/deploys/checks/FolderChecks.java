@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.compose.FileVersions;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
@@ -153,8 +154,7 @@ record FolderChecks(ProjectFiles files) {
 
 	private static void checkWaitingTexts(DeployPlan plan, Map<String, String> replaced) {
 		for (DeployStep step : plan.waiting()) {
-			plan.model()
-				.versions(step.service(), replaced)
+			new FileVersions(plan.model()).of(step.service(), replaced)
 				.keySet()
 				.stream()
 				.filter(replaced::containsKey)

@@ -19,6 +19,7 @@ import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.StaticProxies;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.compose.FileVersions;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -54,9 +55,9 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		model.services().forEach((name, service) -> {
 			// refuse an invalid update_config before the run starts
 			UpdateConfig.of(service);
-			Map<String, String> now = model.versions(name, files);
+			Map<String, String> now = new FileVersions(model).of(name, files);
 			Map<String, String> before = (last != null) ? last.versions().getOrDefault(name, Map.of())
-					: model.versions(name, replaced);
+					: new FileVersions(model).of(name, replaced);
 			// an apply can lack files of a mounted folder, so an added or a removed file
 			// counts only between two deploys
 			boolean isComplete = !request.origin().isApply() && last != null

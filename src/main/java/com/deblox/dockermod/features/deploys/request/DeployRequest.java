@@ -6,6 +6,7 @@ import java.util.Set;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.compose.FileVersions;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
@@ -72,7 +73,7 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	public FolderChange change(ComposeModel model) {
 		Set<String> services = model.services().keySet();
 		List<String> texts = services.stream()
-			.flatMap((service) -> model.versions(service, this.draft.files()).keySet().stream())
+			.flatMap((service) -> new FileVersions(model).of(service, this.draft.files()).keySet().stream())
 			.distinct()
 			.toList();
 		FolderUse use = new FolderUse(model.folder(), services.stream().flatMap(model::sourcesOf).toList(),

@@ -45,16 +45,17 @@ class PurgeLabTests extends LabTests {
 	void purgeRemovesAllThatNobodyElseUses() throws IOException {
 		String compose = """
 				services:
-				  web: {build: ., %s, environment: [KEY], networks: [default, back],
+				  web: {build: ., IDLE, environment: [KEY], networks: [default, back],
 				    volumes: ['data:/data', 'shared:/shared', 'former:/former', 'outer:/outer', /anonymous, './uploads:/uploads']}
 				networks: {back: {}}
-				volumes: {data: {}, shared: {}, former: {name: former, external: %s}, outer: {external: true}}
+				volumes: {data: {}, shared: {}, former: {name: former, external: EXTERNAL}, outer: {external: true}}
 				""";
 		MoveLab.onDaemon("node1", "volume create outer");
 		node1.send("PUT", "/cluster/secrets/KEY?project=shop", "{\"value\": \"sesame\"}");
 		this.shop.write("uploads/photo", "cat");
 		for (boolean isExternal : List.of(false, true)) {
-			this.shop.write("compose.yaml", compose.formatted(IDLE, isExternal));
+			this.shop.write("compose.yaml",
+					compose.replace("IDLE", IDLE).replace("EXTERNAL", String.valueOf(isExternal)));
 			changeImage();
 			this.shop.deploy();
 		}
@@ -85,13 +86,13 @@ class PurgeLabTests extends LabTests {
 	void builtImagesGoWithTheirDeploysInBothStores() throws IOException {
 		String compose = """
 				services:
-				  web: {build: ., image: 'built:%s', environment: ['constraint:node==node3'], %s}
+				  web: {build: ., image: 'built:TAG', environment: ['constraint:node==node3'], PROGRAM}
 				networks: {default: {labels: {dockermod.placement: spread}}}
 				""";
 		for (String tag : List.of("1", "latest", "bad", "latest", "4", "5", "6", "7", "bad")) {
 			boolean fails = tag.equals("bad");
-			this.shop.write("compose.yaml",
-					compose.formatted(fails ? "latest" : tag, fails ? "command: 'false'" : IDLE));
+			this.shop.write("compose.yaml", compose.replace("TAG", fails ? "latest" : tag)
+				.replace("PROGRAM", fails ? "command: 'false'" : IDLE));
 			changeImage();
 			Dockermod deploy = this.shop.tryDeploy();
 			assertThat(deploy.status()).as(deploy.toString()).isEqualTo(fails ? 1 : 0);
