@@ -45,7 +45,7 @@ class DocsLabTests extends LabTests {
 	 * script itself. The measurements run separately.
 	 */
 	private static final Set<String> DONE_BESIDES = Set.of("./mvnw", "script/test", "script/bench",
-			"export DOCKERMOD_LAB", "script/cluster down", "script/site");
+			"export DOCKERMOD_LAB", "script/cluster down", "script/site", "script/package");
 
 	private static final Set<String> loaded = new HashSet<>();
 
