@@ -101,7 +101,7 @@ class PurgeLabTests extends LabTests {
 						"built:4", "built:5", "built:6", "built:7");
 			}
 		}
-		this.shop.run("rollback", "shop", "--to", "4");
+		this.shop.run("rollback", "shop", "--to", "4", "--force");
 		this.shop.run("projects", "purge", "shop", "--yes");
 		assertGone();
 		assertThat(DeployLab.docker("network", "ls")).doesNotContain("shop_default");
