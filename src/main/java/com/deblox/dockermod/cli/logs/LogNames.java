@@ -3,9 +3,11 @@ package com.deblox.dockermod.cli.logs;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
@@ -40,14 +42,15 @@ final class LogNames {
 
 	private boolean lacksNodes;
 
-	private boolean hasService;
+	/** Whether an argument takes the place of the whole project. */
+	private boolean selectsPart;
 
 	LogNames(Invocation command, ProjectOption option, List<String> arguments) {
 		this.command = command;
 		this.option = option;
 
 		arguments.forEach(this::add);
-		if (arguments.isEmpty() || (option.named() != null && !this.hasService)) {
+		if (arguments.isEmpty() || (option.named() != null && !this.selectsPart)) {
 			String name = option.resolve(command.environment());
 			Members members = new IndexedContainers(command.node()).ofProject(name);
 			addMembers(name, members);
@@ -123,7 +126,7 @@ final class LogNames {
 			.filter((one) -> one.path("labels").path(Labels.SERVICE).asString("").equals(service))
 			.toList();
 		if (!replicas.isEmpty()) {
-			this.hasService = true;
+			this.selectsPart = true;
 			addMembers(project + "/" + service, new Members(replicas, all.missing()));
 		}
 		return !replicas.isEmpty();
@@ -135,19 +138,31 @@ final class LogNames {
 		this.names.add(new DockerPath.Parameter("project", name));
 	}
 
-	/** A host may have kept the log of a container or a service that is gone. */
+	/** A host may have kept the log of a service or a container that is gone. */
 	private void addRemoved(String name, CommandException refusal) {
-		String project = project();
-		if (project == null || isContainer(name) || name.startsWith(project + "-")) {
-			this.names.add(new DockerPath.Parameter("container", name));
-			this.absence = refusal;
+		String project = isContainer(name) ? null : project();
+		this.absence = (project == null) ? refusal : new CommandException(ExitStatus.FAILED,
+				refusal.getMessage() + "\nThe project " + project + " has no service " + name + " either.", refusal);
+		this.selectsPart = this.selectsPart || project != null;
+		this.names.add((project != null && hasKeptLogs(project + "/" + name))
+				? new DockerPath.Parameter("project", project + "/" + name)
+				: new DockerPath.Parameter("container", name));
+	}
+
+	private boolean hasKeptLogs(String service) {
+		DockerPath path = DockerPath.of("cluster", "logs")
+			.with("tail", 0)
+			.with("replaced", true)
+			.with("project", service);
+		try {
+			this.command.node().open("GET", path, Map.of(), Deadline.in(LogsCommand.TIMEOUT)).close();
+			return true;
 		}
-		else {
-			this.hasService = true;
-			this.names.add(new DockerPath.Parameter("project", project + "/" + name));
-			this.absence = new CommandException(ExitStatus.FAILED,
-					refusal.getMessage() + "\nThe project " + project + " has no service " + name + " either.",
-					refusal);
+		catch (CommandException ex) {
+			if (ex.status() != ExitStatus.FAILED) {
+				throw ex;
+			}
+			return false;
 		}
 	}
 

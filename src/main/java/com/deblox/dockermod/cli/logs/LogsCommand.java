@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
 				"", ProjectNames.RULE })
 public final class LogsCommand implements Callable<Integer> {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+	static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")

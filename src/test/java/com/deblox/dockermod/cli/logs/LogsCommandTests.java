@@ -13,6 +13,8 @@ import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.FakeNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -151,6 +153,23 @@ class LogsCommandTests {
 		CommandResult result = CommandResult.at(this.node, "logs", "nope");
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.err()).isEqualTo("No such container: nope\n");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "blog-report-run-1, container=blog-report-run-1", "shop-web-1, container=shop-web-1",
+			"report, project=shop/report", "shop-db, project=shop/shop-db" })
+	void logsOfARemovedContainerOrServiceAreFoundBesideAnyProject(String name, String kept) {
+		this.node.json("/cluster/containers", "{\"containers\": [], \"total\": 0}");
+		this.node.on("/cluster/logs", (exchange) -> {
+			boolean isKept = exchange.getRequestURI().getQuery().endsWith("replaced=true&" + kept);
+			FakeNode.answer(exchange, isKept ? 200 : 404,
+					isKept ? added("old", "replaced") + "\n" + line(1, "old", "one") : "{\"error\":\"unknown\"}");
+		});
+		assertThat(CommandResult.at(this.node, "logs", "-p", "shop", name))
+			.isEqualTo(new CommandResult(0, "one\n", ""));
+		CommandResult unknown = CommandResult.at(this.node, "logs", "-p", "shop", "nope");
+		assertThat(unknown.status()).isEqualTo(1);
+		assertThat(unknown.err()).contains("The project shop has no service nope either");
 	}
 
 	@Test
