@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,8 +98,8 @@ final class BackupSeries {
 
 	/**
 	 * Saves one subject at a time, because restic tags a snapshot only while nothing else
-	 * writes. So the users' projects come last, and of those, the ones that may hang
-	 * again.
+	 * writes. So the users' projects come last, the quickest first. Ending a slow backup
+	 * to let others pass would stop its services twice.
 	 */
 	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
 		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
@@ -108,7 +109,7 @@ final class BackupSeries {
 		List<BackupSubject> rest = subjects.stream()
 			.filter(isFirst.negate())
 			.sorted(Comparator.comparing(BackupSubject::isProject)
-				.thenComparing((one) -> one.isProject() && !this.destination.hasWorkedLastNight(one)))
+				.thenComparing((one) -> one.isProject() ? this.destination.expectedTime(one) : Duration.ZERO))
 			.toList();
 		if (busy.hasAny() || !rest.isEmpty()) {
 			this.destination.beforeDelays(subjects, errors.isEmpty());
@@ -186,8 +187,9 @@ final class BackupSeries {
 			return Optional.empty();
 		}
 
-		default boolean hasWorkedLastNight(BackupSubject subject) {
-			return true;
+		/** Returns how long the backup will take, judging by the last one. */
+		default Duration expectedTime(BackupSubject subject) {
+			return Duration.ZERO;
 		}
 
 		/**

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -176,7 +177,7 @@ final class NightlyJob implements BackupSeries.Destination {
 			// the projects of a lost host still belong to the cluster
 			subjects.addAll(last.subjects());
 		}
-		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster)) {
+		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster, this.clock)) {
 			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
 			Stream.ofNullable(last)
 				.flatMap((one) -> one.lostWithHosts(now, present))
@@ -237,11 +238,17 @@ final class NightlyJob implements BackupSeries.Destination {
 		return this.recent.reversed().stream().filter((one) -> one.subject().equals(subject)).findFirst();
 	}
 
+	/** A project without a complete backup from the last night may hang. */
 	@Override
-	public boolean hasWorkedLastNight(BackupSubject subject) {
+	public Duration expectedTime(BackupSubject subject) {
 		Instant since = this.clock.instant().minus(LAST_NIGHT);
-		return this.before.stream()
-			.anyMatch((one) -> one.subject().equals(subject) && one.isComplete() && one.time().isAfter(since));
+		return this.before.reversed()
+			.stream()
+			.filter((one) -> one.subject().equals(subject) && one.time().isAfter(since))
+			.findFirst()
+			.filter(StoredBackup::isComplete)
+			.map(StoredBackup::duration)
+			.orElse(ChronoUnit.FOREVER.getDuration());
 	}
 
 	/** The job saves this part again at its end, with the secrets of all archives. */
@@ -258,7 +265,7 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	@Override
 	public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
-		Upload upload = new Upload(this.repository, subject, this.cluster);
+		Upload upload = new Upload(this.repository, subject, this.cluster, this.clock);
 		BackupDownload.Archive archive = download.to(upload);
 		this.stored.add(upload.stored());
 		return archive;

@@ -97,6 +97,11 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return Long.parseLong("0" + value("size"));
 	}
 
+	/** Returns how long the backup took, or zero if its job has not noted that. */
+	Duration duration() {
+		return Duration.ofSeconds(Long.parseLong("0" + value("seconds")));
+	}
+
 	/** Without a result, its job has died or still runs, and the file can be cut off. */
 	boolean hasResult() {
 		return !value("result").isEmpty();

@@ -2,6 +2,8 @@ package com.deblox.dockermod.cli.backups;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +29,10 @@ final class Upload implements BackupDownload.Store {
 
 	private final String cluster;
 
+	private final Clock clock;
+
+	private final Instant began;
+
 	/** Finds the snapshot again, whose id changes with its tags. */
 	private final String mark = StoredBackup.tag("upload", UUID.randomUUID().toString().substring(24));
 
@@ -36,10 +42,12 @@ final class Upload implements BackupDownload.Store {
 
 	private @Nullable StoredBackup stored;
 
-	Upload(Repository repository, BackupSubject subject, String cluster) {
+	Upload(Repository repository, BackupSubject subject, String cluster, Clock clock) {
 		this.repository = repository;
 		this.subject = subject;
 		this.cluster = cluster;
+		this.clock = clock;
+		this.began = clock.instant();
 	}
 
 	@Override
@@ -87,6 +95,7 @@ final class Upload implements BackupDownload.Store {
 		BackupManifest manifest = archive.manifest();
 		List<String> tags = new ArrayList<>(BackupContents.tagsOf(manifest));
 		tags.add(archive.errors().isEmpty() ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE);
+		tags.add(StoredBackup.tag("seconds", Math.max(0, this.began.until(this.clock.instant()).toSeconds())));
 		if (this.subject.isProject() && manifest.hasProject()) {
 			tags.add(StoredBackup.STARTS);
 		}

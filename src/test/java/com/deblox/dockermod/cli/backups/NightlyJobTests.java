@@ -119,6 +119,19 @@ class NightlyJobTests {
 	}
 
 	@Test
+	void projectOfAUserThatWasSlowComesAfterQuickerOnesInTheNextNight() {
+		this.cluster.projects.put("anns", "posts");
+		this.cluster.projects.put("anns2", "pages");
+		after("confirm wiki",
+				() -> this.host.now = this.host.now.plusSeconds((this.cluster.steps.getLast().equals("confirm wiki")
+						&& this.cluster.node.requests.getLast().startsWith("POST /cluster/backups?")) ? 20 : 0));
+		this.host.run(0, "backups run");
+		this.host.run(0, "backups run");
+		assertThat(this.cluster.steps).filteredOn((step) -> step.startsWith("save anns"))
+			.containsExactly("save anns", "save anns2", "save anns2", "save anns");
+	}
+
+	@Test
 	void jobReturnsAfterADeployAndAfterACommandThatHasSpoiledItsBackup() {
 		this.cluster.changing.add("shop");
 		this.cluster.withCommands.add("wiki");
