@@ -70,7 +70,7 @@
     {/if}
   </div>
   {#if kind === 'networks'}
-    <label class="choice"><input type="checkbox" bind:checked={isOverlay} /> Span all hosts, as an overlay</label>
+    <label class="choice"><input type="checkbox" bind:checked={isOverlay} /> Spread it over all hosts</label>
     <label class="choice"><input type="checkbox" bind:checked={isInternal} /> Internal: no connections to the outside</label>
     {#if isAdmin}
       <Field title="Subnet" hint="optional">

@@ -153,7 +153,7 @@
     {#if owner && node.may('create')}<Warning tone="info" text="Only {owner} can open the files and the history of this project." />{/if}
     {#each away as { host, total } (host.dockerInstance)}
       <Away {host} tone="bad" effect="and has {count(total, 'container')} of this project">
-        <p>Bring <a href="/ui/nodes/{host.dockerInstance}">{host.dockerInstance}</a> back. If the project's networks span hosts, a deploy replaces its replicas on the other hosts, except those with data there.</p>
+        <p>Bring <a href="/ui/nodes/{host.dockerInstance}">{host.dockerInstance}</a> back. If the project's networks are spread, a deploy replaces its replicas on the other hosts, except those with data there.</p>
       </Away>
     {/each}
     {#if project.run && (project.run.error || project.isRunning || !failure)}

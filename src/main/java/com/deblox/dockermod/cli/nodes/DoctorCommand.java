@@ -56,7 +56,7 @@ import org.springframework.util.ClassUtils;
 				"- hosts without userns-remap, where root in a user's container is root on the host",
 				"- hosts that lack what deploys need: compose 2.26, Perl or Landlock",
 				"- hosts that cannot run the builder of a user, or whose builders lack a proxy, a CA or their node",
-				"- hosts where overlay networks do not work: a missing capability, program or kernel "
+				"- hosts where spread networks do not work: a missing capability, program or kernel "
 						+ "module, a route that overlaps a subnet, a closed UDP port, a forward policy that drops, "
 						+ "ndots with a search domain, or a name that the wrong network answers",
 				"- containers that wait for their failover, and witnesses that are lost or unknown",

@@ -139,7 +139,8 @@ final class SentSnapshots {
 
 	void print(LinePrinter out, boolean isSameFolder) {
 		if (!this.snapshots.isEmpty()) {
-			out.printNow("Snapshots: " + names(this.snapshots.keySet()) + " (" + TextFormat.memory(this.bytes) + ")");
+			out.printNow(
+					"Stored files: " + names(this.snapshots.keySet()) + " (" + TextFormat.memory(this.bytes) + ")");
 		}
 		if (isSameFolder && !watched().isEmpty()) {
 			out.printNow("Only in this folder, so no rollback brings them back: " + names(watched()));

@@ -6,11 +6,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings of networks that span hosts. They must be equal on all nodes.
+ * The settings of spread networks. They must be equal on all nodes.
  *
  * @param subnets the ranges from which a node takes a subnet of 4,096 addresses for a new
- * network that spans hosts. The default has room for 256 such networks. Containers and
- * their hosts cannot reach other machines in these ranges
+ * spread network. The default has room for 256 such networks. Containers and their hosts
+ * cannot reach other machines in these ranges
  * @param encrypted whether WireGuard encrypts the packets of new networks between hosts.
  * With {@code false}, everybody on the wire can read and forge them
  */

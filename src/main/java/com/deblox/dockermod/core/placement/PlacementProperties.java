@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * @param newProjects the node of a new compose project: {@code asked-node} is the node
  * that the client is connected to, because the files of a project are usually on this
  * host. {@code least-loaded} is for projects that mount no files of a host. With
- * {@code spread}, the networks of a new project span hosts, and its containers leave the
+ * {@code spread}, the networks of a new project are spread, and its containers leave the
  * home unless they need its files or ports
  * @param newNetworks the node of the first container in a network, which the others
  * follow: {@code least-loaded}, or {@code asked-node} for a CI runner whose jobs also

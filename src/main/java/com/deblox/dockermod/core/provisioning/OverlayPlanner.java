@@ -112,7 +112,7 @@ public final class OverlayPlanner {
 		Map<NodeName, OverlayHost> hosts = this.hosts.askAll(node, context);
 		String rights = Objects.requireNonNull(hosts.get(node)).rights();
 		if (!rights.isEmpty()) {
-			String warning = "Networks of " + node + " do not span hosts, because " + rights;
+			String warning = "Networks of " + node + " cannot be spread, because " + rights;
 			if (this.warnings.add(warning)) {
 				logger.warn(warning);
 			}

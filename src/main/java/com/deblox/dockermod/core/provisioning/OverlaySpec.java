@@ -93,7 +93,7 @@ record OverlaySpec(@Nullable Subnet subnet, @Nullable Subnet range, int length, 
 	}
 
 	private static EngineException refusal(String reason) {
-		return new EngineException(ErrorCode.BAD_REQUEST, null, "This network cannot span hosts, because " + reason);
+		return new EngineException(ErrorCode.BAD_REQUEST, null, "This network cannot be spread, because " + reason);
 	}
 
 }

@@ -43,7 +43,7 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 			return "may still run, and its policy forbids a second copy";
 		}
 		if (!this.spansHosts) {
-			return "is not only in networks that span hosts";
+			return "is not only in spread networks";
 		}
 		Set<ReplicaTrait> traits = ReplicaTrait.of(this.container);
 		List<String> files = this.container.files();

@@ -88,7 +88,7 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 		String what = this.self + " cannot reach " + replica.title() + " on " + replica.node();
 		if (!isLocal(replica) && endpoint.overlay().isEmpty()) {
 			return Optional.of(replica.problem(this.self.value(), replica.claimed(),
-					what + ", whose network " + endpoint.network() + " does not span hosts",
+					what + ", whose network " + endpoint.network() + " is not spread",
 					"put it into a network with the label " + Labels.PLACEMENT + "=" + Labels.SPREAD));
 		}
 		return Optional.ofNullable(this.probes.silentSince(replica))

@@ -72,7 +72,7 @@ public final class SitePlans {
 		}
 		else if (!apart.isEmpty()) {
 			obstacles.add(String.join(", ", apart)
-					+ " cannot reach it: give it a network that spans hosts, as in \"networks: {default: {labels: {"
+					+ " cannot reach it: give it a spread network, as in \"networks: {default: {labels: {"
 					+ Labels.PLACEMENT + ": " + Labels.SPREAD + "}}}\"");
 		}
 		this.sites.findFrozenProxy().ifPresent(obstacles::add);

@@ -288,7 +288,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 				.filter((row) -> Overlay.of(network.json()) == null && row.networks().anyMatch(name::equals))
 				.findFirst()
 				.ifPresent((row) -> warnings.add(row.name() + " stays, and the network " + name
-						+ " does not span hosts: it no longer reaches the containers that move."));
+						+ " is not spread: it no longer reaches the containers that move."));
 		}
 		for (MovedFolder folder : folders) {
 			selection.others()

@@ -50,8 +50,8 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 				&& DnsSettings.usesHostServers(hostConfig) && !this.resolvers.findForNode().isEmpty();
 		if (missesLoopback) {
 			warnings.add("The container cannot ask the name server on the loopback address of " + this.directory.self()
-					+ ", because all its networks that span hosts are internal. "
-					+ "Name a server with --dns (dns in compose), or let its other network span hosts, too.");
+					+ ", because all its spread networks are internal. "
+					+ "Name a server with --dns (dns in compose), or spread its other network, too.");
 		}
 		return warnings;
 	}
@@ -66,8 +66,8 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	private List<String> changeOptions(DnsSettings dns, ObjectNode hostConfig, List<LocalNetwork> networks) {
 		String ndots = dns.findNeededNdots(hostConfig);
 		if (ndots != null) {
-			String problem = "The " + ndots + " keeps Docker from finding the names of the network "
-					+ networks.getFirst().name() + ", which spans hosts. Both can come from the host. "
+			String problem = "The " + ndots + " keeps Docker from finding the names of the spread network "
+					+ networks.getFirst().name() + ". Both can come from the host. "
 					+ "Set --dns-option ndots:0 (dns_opt in compose), or --dns-search . (dns_search)";
 			if (!DnsSettings.isRecreation(hostConfig, networks)) {
 				throw new EngineException(ErrorCode.BAD_REQUEST, this.directory.self(), problem);

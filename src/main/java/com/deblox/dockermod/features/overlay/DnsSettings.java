@@ -128,7 +128,7 @@ record DnsSettings(HostResolvers host) {
 		}
 		String ndots = findNeededNdots(MissingNode.getInstance());
 		if (ndots != null) {
-			problems.add("containers get the " + ndots + ", which overlays refuse: "
+			problems.add("containers get the " + ndots + ", which spread networks refuse: "
 					+ "set \"dns-opts\" to [\"ndots:0\"] in /etc/docker/daemon.json");
 		}
 		return problems;

@@ -128,7 +128,8 @@ final class NameMasks {
 		if (!missing.contested().isEmpty()) {
 			throw new EngineException(ErrorCode.CONFLICT, this.attachments.directory().self(),
 					"Docker would answer the name " + missing.contested().iterator().next() + " from the network "
-							+ missing.network() + " of this host, and leave out containers of an overlay, because "
+							+ missing.network()
+							+ " of this host, and leave out containers of a spread network, because "
 							+ "the container has a fixed MAC address there. Remove that address, or give one of "
 							+ "the containers another name");
 		}
@@ -148,9 +149,9 @@ final class NameMasks {
 		return askers.entrySet()
 			.stream()
 			.filter((asker) -> namesIn(overlay, MissingNode.getInstance()).noneMatch(asker.getKey()::equals))
-			.map((asker) -> "The name " + asker.getKey() + " is new in the network " + overlay.name()
-					+ ", which spans hosts. Containers that started earlier, such as " + asker.getValue()
-					+ ", may still get the " + asker.getKey() + " of another of their networks. "
+			.map((asker) -> "The name " + asker.getKey() + " is new in the spread network " + overlay.name()
+					+ ". Containers that started earlier, such as " + asker.getValue() + ", may still get the "
+					+ asker.getKey() + " of another of their networks. "
 					+ "Recreate them (docker compose up -d --force-recreate), or choose another name.")
 			.toList();
 	}
@@ -210,7 +211,7 @@ final class NameMasks {
 				String subject = ReleasedPhrases.OF_CONTAINER + container.name();
 				boolean runs = container.isRunning();
 				if (runs && DnsSettings.hasNdots(container.hostConfig())) {
-					problems.add(subject + " has the DNS option ndots, which hides the names of its overlays: "
+					problems.add(subject + " has the DNS option ndots, which hides the names of its spread networks: "
 							+ "recreate it without this option");
 				}
 				for (Missing missing : runs ? findMissing(container, network) : List.<Missing>of()) {
@@ -221,7 +222,7 @@ final class NameMasks {
 						.filter(known::contains)
 						.findFirst()
 						.ifPresent((name) -> problems.add(subject + " gets the name " + name + " from the network "
-								+ missing.network() + " of this host, without the containers of an overlay: "
+								+ missing.network() + " of this host, without the containers of a spread network: "
 								+ "recreate the container, or give one of the others another name"));
 				}
 			}

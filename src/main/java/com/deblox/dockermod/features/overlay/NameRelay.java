@@ -56,7 +56,7 @@ final class NameRelay implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			if (!this.hasWarned) {
-				logger.warn("Lookups in networks that span hosts can fail if this node hangs or is killed, because {}",
+				logger.warn("Lookups in spread networks can fail if this node hangs or is killed, because {}",
 						ex.getMessage());
 			}
 			this.hasWarned = true;

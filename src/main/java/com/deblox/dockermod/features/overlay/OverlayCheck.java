@@ -161,10 +161,9 @@ public final class OverlayCheck {
 			int colon = problem.lastIndexOf(": ");
 			String what = "On " + node + ", " + ((colon < 0) ? problem : problem.substring(0, colon));
 			String fix = (colon < 0) ? "look into its log: journalctl -u dockermod" : problem.substring(colon + 2);
-			return problem.startsWith(ReleasedPhrases.OF_CONTAINER)
-					? Finding.warning("overlay", node, what, "This container can miss a service, or reach a wrong one.",
-							fix)
-					: Finding.error("overlay", node, what, "Networks that span hosts do not work there.", fix);
+			return problem.startsWith(ReleasedPhrases.OF_CONTAINER) ? Finding.warning("overlay", node, what,
+					"This container can miss a service, or reach a wrong one.", fix)
+					: Finding.error("overlay", node, what, "Spread networks do not work there.", fix);
 		}).toList();
 	}
 

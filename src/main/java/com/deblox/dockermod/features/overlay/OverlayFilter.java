@@ -138,7 +138,7 @@ public final class OverlayFilter implements EngineFilter {
 					.close();
 			}
 			return EngineResponse.error(this.self, 403,
-					this.self + " cannot have the network " + name + ", which spans hosts: " + failure);
+					this.self + " cannot have the spread network " + name + ": " + failure);
 		}
 		catch (EngineException ex) {
 			// read the networks again, because the daemon may have created this one

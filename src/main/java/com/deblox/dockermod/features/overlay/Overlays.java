@@ -143,7 +143,7 @@ final class Overlays implements AutoCloseable {
 				logger.debug("The overlays stay as they are: {}", ex.getMessage());
 			}
 			catch (RuntimeException ex) {
-				logger.warn("The networks that span hosts could not be updated", ex);
+				logger.warn("The spread networks could not be updated", ex);
 			}
 			this.signal.await(() -> this.signal.count() != changes, repair.remaining());
 		}

@@ -140,7 +140,7 @@ final class DockerCheck {
 		List<Finding> findings = new ArrayList<>();
 		if (options.has("rootless")) {
 			findings.add(Finding.warning("docker", "", "Docker at " + host + " is rootless, which is not tested",
-					"Overlays, moves and builders may fail on this host, and its guard cannot stop containers.",
+					"Spread networks, moves and builders may fail on this host, and its guard cannot stop containers.",
 					"use a daemon that runs as root, with userns-remap if its containers must not be root"));
 		}
 		if (options.has("selinux")) {

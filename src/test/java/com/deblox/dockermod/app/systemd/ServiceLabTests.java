@@ -114,7 +114,7 @@ class ServiceLabTests {
 			changeUnit("AmbientCapabilities=");
 			assertThat(host.shell(create + "one && " + create + "two && docker network inspect one two"))
 				.doesNotContain("dockermod.overlay");
-			LabTests.await(30).until(() -> host.shell("journalctl --unit dockermod").contains("do not span hosts"));
+			LabTests.await(30).until(() -> host.shell("journalctl --unit dockermod").contains("cannot be spread"));
 			assertThat(host.shell("journalctl --unit dockermod"))
 				.containsOnlyOnce("lacks the capability CAP_NET_ADMIN");
 		}

@@ -135,7 +135,7 @@ class DeployDiscoveryTests {
 		this.user.write("../data/a", "a");
 		String envFile = this.user.write("prod.env", "UP=..").toString();
 
-		assertThat(this.user.deploy("--env-file", envFile).out()).contains("Snapshots: ../conf",
+		assertThat(this.user.deploy("--env-file", envFile).out()).contains("Stored files: ../conf",
 				"sends a folder): ../data\n");
 		assertThat(this.user.sent("/options/outside").propertyNames()).containsExactly("../web.env");
 		assertThat(this.user.sent("/options/envFiles")).hasToString("[\"prod.env\"]");

@@ -73,7 +73,8 @@ class OverlayPlannerTests {
 	void createWhenOnlyTheSettingAsksForItMakesAnOrdinaryNetworkWithAWarning() {
 		this.settingSpreads = true;
 		ObjectNode spec = spec("\"Driver\": \"macvlan\"");
-		assertThat(create(spec).response().readBody()).asString().contains("\"Warning\":\"This network cannot span");
+		assertThat(create(spec).response().readBody()).asString()
+			.contains("\"Warning\":\"This network cannot be spread");
 		assertThat(spec).isEqualTo(spec("\"Driver\": \"macvlan\""));
 	}
 
@@ -82,7 +83,7 @@ class OverlayPlannerTests {
 		this.hosts.put(A, host("it lacks rights", 1500));
 		ObjectNode spec = spec(SPREAD);
 		OverlayPlanner.Created created = create(spec);
-		assertThat(created.response().readBody()).asString().contains("do not span hosts, because it lacks rights");
+		assertThat(created.response().readBody()).asString().contains("cannot be spread, because it lacks rights");
 		assertThat(created.second()).isNull();
 		assertThat(spec).isEqualTo(spec(SPREAD));
 	}

@@ -42,7 +42,7 @@ class IngressLabTests extends AbstractIngressLabTests {
 		}
 		OverlayLab.done(lab.docker("node1", "run", "-d", "-e", "constraint:node==node1", "--expose", "81", "-l",
 				"dockermod.domain=" + this.shop + "/echo", "busybox", "nc", "-ll", "-p", "81", "-e", "sh", "-c", ECHO));
-		awaitProblem("domain-unreachable", "node2 cannot reach", "does not span hosts");
+		awaitProblem("domain-unreachable", "node2 cannot reach", "is not spread");
 		BigInteger first = serial(node2, this.shop);
 		try (Socket socket = await(30).ignoreExceptions().until(() -> upgrade(visitor), Socket::isConnected)) {
 			assertThat(visitor.failuresDuring(this.shop, lab.nodes(), () -> {

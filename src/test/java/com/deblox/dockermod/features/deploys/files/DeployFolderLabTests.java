@@ -171,7 +171,7 @@ class DeployFolderLabTests extends LabTests {
 		shop.write("large", "x".repeat(119_990 - (int) Files.size(shop.folder().resolve("compose.yaml"))));
 		shop.write("site/favicon.ico", "\0");
 		Map<String, String> shell = Map.of("HOME", this.folder.toString(), "COMPOSE_PORT", "8000", "SECRET", "s");
-		assertThat(deploy(shop, shell)).contains("Snapshots: site", "is deployed");
+		assertThat(deploy(shop, shell)).contains("Stored files: site", "is deployed");
 		assertThat(exec("echo $A$B $COMMON $HOSTNAME $PORT $(cat /data/rows)")).isEqualTo("ab common base 8000 rows");
 		assertThat(deploy(shop, shell, "--dry-run")).containsPattern("web +keep");
 		shop.write("site/settings", "new");
