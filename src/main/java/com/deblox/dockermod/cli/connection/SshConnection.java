@@ -57,11 +57,7 @@ final class SshConnection implements Connection {
 		if (program == null) {
 			throw new Failure("this machine has no ssh command");
 		}
-		List<String> destination = destination(uri);
-		List<String> words = new ArrayList<>(
-				List.of(program.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15"));
-		words.addAll(SshSharing.options(program, destination));
-		words.addAll(destination);
+		List<String> words = new ArrayList<>(SshSharing.command(program, destination(uri)));
 		words.addAll(List.of("docker", "--host", "unix://" + socket(uri), "system", "dial-stdio"));
 		return new SshConnection(new ProcessBuilder(words).start());
 	}

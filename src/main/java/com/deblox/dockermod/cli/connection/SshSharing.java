@@ -44,12 +44,15 @@ public final class SshSharing implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the options to put before a destination. There are none if this ssh cannot
-	 * share a connection, or the user's configuration already does.
+	 * Returns the call of ssh, to which the caller adds the remote command.
 	 * @param destination the arguments of ssh up to the host
 	 */
-	public static List<String> options(Path ssh, List<String> destination) {
-		return OF_PROCESS.optionsFor(ssh, destination);
+	public static List<String> command(Path ssh, List<String> destination) {
+		return Stream
+			.of(List.of(ssh.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15"),
+					OF_PROCESS.optionsFor(ssh, destination), destination)
+			.flatMap(List::stream)
+			.toList();
 	}
 
 	/**
@@ -60,7 +63,8 @@ public final class SshSharing implements AutoCloseable {
 	public static void passOn(NodeAddress address, CliEnvironment environment, Path folder,
 			Map<String, String> variables) throws IOException {
 		Path ssh = address.isSsh() ? environment.program("ssh") : null;
-		List<String> options = (ssh != null) ? options(ssh, SshConnection.destination(address.uri())) : List.of();
+		List<String> options = (ssh != null) ? OF_PROCESS.optionsFor(ssh, SshConnection.destination(address.uri()))
+				: List.of();
 		if (ssh != null && !options.isEmpty()) {
 			Path script = Files.createDirectory(folder.resolve("bin")).resolve("ssh");
 			Files.writeString(script, "#!/bin/sh\nexec \"$DOCKERMOD_SSH\" " + String.join(" ", options) + " \"$@\"\n");
@@ -70,6 +74,10 @@ public final class SshSharing implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns no options if this ssh cannot share a connection, or the user's
+	 * configuration already does.
+	 */
 	synchronized List<String> optionsFor(Path ssh, List<String> destination) {
 		return (this.isClosed || CliEnvironment.IS_WINDOWS) ? List.of() : this.known
 			.computeIfAbsent(Stream.concat(Stream.of(ssh.toString()), destination.stream()).toList(), this::choose);

@@ -54,10 +54,7 @@ public final class Server {
 
 	private Server(Destination destination, Path program) {
 		this.destination = destination;
-		this.ssh = new ArrayList<>(
-				List.of(program.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15"));
-		this.ssh.addAll(SshSharing.options(program, destination.sshArguments()));
-		this.ssh.addAll(destination.sshArguments());
+		this.ssh = SshSharing.command(program, destination.sshArguments());
 	}
 
 	/** Both ssh and this method can ask questions, so log in to one server at a time. */

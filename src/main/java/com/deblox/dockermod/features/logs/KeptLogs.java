@@ -127,10 +127,10 @@ public final class KeptLogs {
 	 * Counts the kept logs of a project on the hosts that answer. It checks no rights.
 	 * @param owner the owner of its containers, or an empty string for the administrators
 	 */
-	public long count(String owner, String project, Predicate<NodeName> hosts) {
+	public long count(String owner, String project) {
 		return list(new LogSelector(List.of(), List.of(project), ""), RequestContext.ofNode()).logs()
 			.stream()
-			.filter((found) -> found.log().owner().equals(owner) && hosts.test(found.node()))
+			.filter((found) -> found.log().owner().equals(owner))
 			.count();
 	}
 

@@ -95,7 +95,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 			.map(Secret::name)
 			.filter((secret) -> !secret.project().isEmpty())
 			.forEach((secret) -> items.add(new Item(Kind.SECRET, secret.name(), "", shared)));
-		long kept = owners.stream().mapToLong((owner) -> this.logs.count(owner, project.name(), (host) -> true)).sum();
+		long kept = owners.stream().mapToLong((owner) -> this.logs.count(owner, project.name())).sum();
 		if (kept > 0) {
 			items.add(new Item(Kind.LOGS, "of " + kept + ((kept == 1) ? " former container" : " former containers"), "",
 					shared));
