@@ -41,6 +41,9 @@ public record BackupManifest(ObjectNode json) {
 	/** An older node would drop a database's settings, or load a dump over files. */
 	private static final int WITH_FILES_BESIDE_DUMPS = 4;
 
+	/** An older node would start a scheduled service at once. */
+	private static final int WITH_SCHEDULES = 5;
+
 	/** Takes anything but an object for an empty manifest. */
 	public static BackupManifest of(JsonNode json) {
 		return (json instanceof ObjectNode object) ? new BackupManifest(object) : empty();
@@ -77,15 +80,15 @@ public record BackupManifest(ObjectNode json) {
 	}
 
 	public boolean hasKnownFormat() {
-		return format() >= PLAIN && format() <= WITH_FILES_BESIDE_DUMPS;
+		return format() >= PLAIN && format() <= WITH_SCHEDULES;
 	}
 
 	/** Refuses an upload that this version could misread. */
 	public void checkFormat() {
 		if (!hasKnownFormat() || !this.json.path("volumes").isArray()) {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
-					"The manifest.json of the archive does not have the format " + PLAIN + " to "
-							+ WITH_FILES_BESIDE_DUMPS + ": restore it with the version of DockerMod that made it");
+					"The manifest.json of the archive does not have the format " + PLAIN + " to " + WITH_SCHEDULES
+							+ ": restore it with the version of DockerMod that made it");
 		}
 	}
 
@@ -326,7 +329,15 @@ public record BackupManifest(ObjectNode json) {
 	}
 
 	public void markSnapshots() {
-		this.json.put("format", WITH_SNAPSHOTS);
+		raiseFormat(WITH_SNAPSHOTS);
+	}
+
+	public void markSchedules() {
+		raiseFormat(WITH_SCHEDULES);
+	}
+
+	private void raiseFormat(int needed) {
+		this.json.put("format", Math.max(format(), needed));
 	}
 
 	public void setErrors(List<String> errors) {
@@ -349,7 +360,7 @@ public record BackupManifest(ObjectNode json) {
 			.forEach((one) -> ((ObjectNode) one).remove(List.of("database", "reason")));
 		if (!dumps().isEmpty()) {
 			boolean hasFiles = dumps().stream().anyMatch((one) -> !one.copied().isEmpty() || !one.settings().isEmpty());
-			this.json.put("format", hasFiles ? WITH_FILES_BESIDE_DUMPS : WITH_DUMPS);
+			raiseFormat(hasFiles ? WITH_FILES_BESIDE_DUMPS : WITH_DUMPS);
 		}
 	}
 

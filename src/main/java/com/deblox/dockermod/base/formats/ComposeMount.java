@@ -46,6 +46,11 @@ public record ComposeMount(JsonNode json) {
 		return UnixPaths.clean(target());
 	}
 
+	/** Returns the part of its volume that it mounts, or an empty string. */
+	public String subpath() {
+		return ComposeText.of(this.json.at("/volume/subpath"));
+	}
+
 	public boolean isReadOnly() {
 		return this.json.path("read_only").asBoolean(false);
 	}

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Absolute paths of a host or a container, as strings. Java's own paths refuse the names
@@ -60,6 +61,15 @@ public final class UnixPaths {
 		return folders.stream()
 			.filter((folder) -> !folder.isEmpty())
 			.anyMatch((folder) -> path.equals(folder) || path.startsWith(folder + "/"));
+	}
+
+	/** Reads a label's list of paths. */
+	public static List<String> split(String label) {
+		return Stream.of(label.split(","))
+			.map((path) -> clean(path.strip()))
+			.filter((path) -> !path.isEmpty())
+			.distinct()
+			.toList();
 	}
 
 	/**

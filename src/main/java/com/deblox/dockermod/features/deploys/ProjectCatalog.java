@@ -22,6 +22,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
@@ -198,14 +199,26 @@ public final class ProjectCatalog {
 	 * Returns the image of each service to which the last deploy has given no container.
 	 */
 	public List<TaskImage> taskImages(String name, String owner, NodeName host) {
-		return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, host)))
-			.stream()
-			.limit(1)
+		return lastDeploy(name, owner, host)
 			.flatMap((last) -> last.tasks()
 				.stream()
 				.flatMap((task) -> Stream.ofNullable(last.images().get(task))
 					.map((image) -> new TaskImage(task, image.name(), image.id()))))
 			.toList();
+	}
+
+	/** Whether the project of which a host has a part has a scheduled service. */
+	public boolean hasSchedules(String name, String owner, NodeName host) {
+		return lastDeploy(name, owner, host).anyMatch((last) -> !last.schedules().isEmpty());
+	}
+
+	/** Returns the data of its tasks that lies outside the project's volumes. */
+	public List<TaskMount> taskMounts(String name, String owner, NodeName host) {
+		return lastDeploy(name, owner, host).flatMap((last) -> last.taskMounts().stream()).toList();
+	}
+
+	private Stream<Deploy> lastDeploy(String name, String owner, NodeName host) {
+		return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, host))).stream().limit(1);
 	}
 
 	/**

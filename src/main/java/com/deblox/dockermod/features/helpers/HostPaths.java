@@ -3,6 +3,8 @@ package com.deblox.dockermod.features.helpers;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 
 /**
@@ -55,6 +57,18 @@ public final class HostPaths {
 	/** Whether a path belongs to the system, so that a reader can use any host's copy. */
 	public static boolean isOfSystem(String path) {
 		return UnixPaths.isIn(path, OF_SYSTEM);
+	}
+
+	/**
+	 * Returns the named volume or the folder with a mount's data, or an empty string.
+	 * @param volume the volume that the mount's source names, which can be missing
+	 */
+	public static String dataOf(ComposeMount mount, ComposeVolume volume) {
+		if (mount.isBind()) {
+			String path = UnixPaths.clean(mount.source());
+			return (isOfHost(path) || (isOfSystem(path) && mount.isReadOnly())) ? "" : path;
+		}
+		return volume.isTmpfs() ? "" : volume.folder().orElseGet(volume::name);
 	}
 
 }

@@ -89,7 +89,11 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		DiskSurvey there = DiskSurvey.of(target, new DiskSurvey.Question(
 				here.entries().keySet().stream().filter((name) -> name.startsWith("/")).toList(), 0));
 		List<MovedFolder> chosen = folders.choose(here, there, node);
-		MoveOrder.checkMatched(folders.unmatched(source, selection), order.name());
+		StayingTaskData tasks = new StayingTaskData(
+				project.isEmpty() ? List.of() : this.files.taskMounts(order.name(), selection.owner(), source.name()),
+				this.isShared);
+		MoveOrder.checkMatched(tasks.withoutOwn(folders.unmatched(source, selection)), order.name());
+		warnings.addAll(tasks.check(selection, chosen, source));
 		RemapCheck.of(source).checkMove(RemapCheck.of(target), selection.containers(), chosen);
 		checkRoom(selection, here, there, node);
 		checkUnused(chosen, residents, node);

@@ -18,7 +18,7 @@
 		allowedDependencies = { "projects", "traffic", "images", "index", "networks", "placement", "provisioning",
 				"recreation", "routing", "membership", "peer", "observability", "rest", "security", "web", "bytes",
 				"client", "docker", "engine", "formats", "labels", "linux", "storage", "tasks", "deploys", "helpers",
-				"projectfiles", "holds" })
+				"deploys :: extensions", "projectfiles", "holds" })
 @NullMarked
 package com.deblox.dockermod.features.moves;
 

@@ -44,10 +44,21 @@ class BackupManifestTests {
 		assertThat(manifest.json().path("format").asInt()).isEqualTo(format);
 	}
 
+	@Test
+	void schedulesKeepOlderNodesFromAnArchiveWithSnapshotsAndDumps() {
+		BackupManifest manifest = read("{'format': 1, 'volumes': [], 'dumps': [{}]}");
+		BackupManifest common = BackupManifest.empty();
+		common.markSchedules();
+		common.markSnapshots();
+		manifest.finish(common);
+		manifest.checkFormat();
+		assertThat(manifest.json().path("format").asInt()).isEqualTo(5);
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "[]", "{'format': 1}", "{'volumes': []}", "{'format': 5, 'volumes': []}" })
+	@ValueSource(strings = { "[]", "{'format': 1}", "{'volumes': []}", "{'format': 6, 'volumes': []}" })
 	void unknownFormatIsRefused(String json) {
-		assertThatThrownBy(read(json)::checkFormat).hasMessageContaining("does not have the format 1 to 4");
+		assertThatThrownBy(read(json)::checkFormat).hasMessageContaining("does not have the format 1 to 5");
 	}
 
 	@Test

@@ -3,10 +3,12 @@ package com.deblox.dockermod.features.schedules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Predicate;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
@@ -97,6 +99,9 @@ class ScheduleLabTests extends LabTests {
 		await(60).untilAsserted(() -> shop().run("move", "shop", "node2"));
 		assertThat(runs().path("schedules").findValuesAsString("next")).hasSize(1);
 		shop().run("backup", "shop", "--live", "-o", archive);
+		assertThat(Http.JSON.readTree(Lab.execute(List.of("tar", "-xOf", archive, "manifest.json")))
+			.path("format")
+			.asInt()).as("a format that older nodes refuse").isEqualTo(5);
 		shop().run("restore", archive, "--as", "copy");
 		assertThat(DeployLab.names()).filteredOn((name) -> name.startsWith("copy")).containsExactly("copy-web-1");
 		assertThat(node1.send("GET", "/cluster/projects/copy/runs").json().path("schedules").valueStream()).isEmpty();
@@ -105,6 +110,31 @@ class ScheduleLabTests extends LabTests {
 		lab.engines().forEach((engine) -> engine.delete("/images/shop-count?force=1"));
 		new DeployLab(this.folder, node3).run("restore", archive, "node3", "--start");
 		awaitRun("count", "succeeded", "node3");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void backupAndMoveNameTheDataThatOnlyTasksMount() throws IOException {
+		String reports = this.folder.resolve("reports").toString();
+		String exports = this.folder.resolve("exports").toString();
+		write("""
+				    volumes: ['data:/data']
+				  report: {image: busybox, volumes: ['%s:/out', 'data:/data'], labels: {dockermod.schedule: '@yearly'}}
+				  export: {image: busybox, profiles: [tasks], volumes: ['%s:/out']}
+				volumes: {data: }
+				""".formatted(reports, exports));
+		shop().deploy("--from-checkout", "--on", "node1");
+		String ofJob = reports + ", which only the scheduled service report mounts";
+		String ofTask = exports + ", which only the task export mounts";
+		Dockermod backup = Dockermod.run(node1, "backups", "create", "shop", "--live", "-o", this.folder + "/shop.tar");
+		assertThat(backup.err()).contains(ofJob, ofTask);
+		assertThat(backup.status()).isEqualTo(4);
+		Dockermod refused = Dockermod.run(node1, "move", "shop", "node2");
+		assertThat(refused.err()).contains(ofJob, "--leave " + reports);
+		assertThat(refused.status()).isEqualTo(1);
+		Dockermod moved = Dockermod.run(node1, "move", "shop", "node2", "--leave", reports);
+		assertThat(moved.out() + moved.err()).contains(ofTask).doesNotContain(ofJob);
+		assertThat(moved.status()).isZero();
 	}
 
 	@Test

@@ -1,8 +1,6 @@
 package com.deblox.dockermod.features.backups.databases;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -12,11 +10,8 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Warns a deploy of the labels for which each backup of its project would be incomplete.
@@ -47,7 +42,7 @@ public final class BackupLabelCheck implements FeatureCheck {
 	}
 
 	private static void check(ComposeService service, ImageDetails image) {
-		ContainerDetails container = containerOf(service, image);
+		ContainerDetails container = PlannedContainer.of(service, image);
 		// an image that no host has yet can declare any volume
 		boolean knowsMounts = !image.isMissing() && !service.has("volumes_from");
 		if (namesDatabase(service)) {
@@ -73,27 +68,6 @@ public final class BackupLabelCheck implements FeatureCheck {
 
 	private static boolean has(ComposeService service, String label) {
 		return !service.label(label).isBlank();
-	}
-
-	private static ContainerDetails containerOf(ComposeService service, ImageDetails image) {
-		ObjectNode json = JsonNodeFactory.instance.objectNode().put("Name", "/the service " + service.name());
-		String ofImage = image.isMissing() ? "/unknown"
-				: DatabasePaths.variable(image.config(), DatabasePaths.PGDATA).findFirst().orElse("");
-		json.putObject("Config")
-			.putArray("Env")
-			.add(DatabasePaths.PGDATA + "=" + service.environment().getOrDefault(DatabasePaths.PGDATA, ofImage));
-		Map<String, Boolean> stores = new TreeMap<>();
-		image.volumePaths().forEach((path) -> stores.put(UnixPaths.clean(path), true));
-		service.tmpfsPaths().forEach((path) -> stores.put(path, false));
-		service.mounts()
-			.forEach((mount) -> stores.put(mount.destination(),
-					!mount.isReadOnly() && (mount.isVolume() || mount.isBind())));
-		stores.forEach((path, isWritable) -> json.withArrayProperty("Mounts")
-			.addObject()
-			.put("Type", "volume")
-			.put("Destination", path)
-			.put("RW", isWritable));
-		return new ContainerDetails(json);
 	}
 
 }

@@ -64,7 +64,7 @@ public record Database(Kind kind, List<String> paths) {
 			.filter((one) -> one.word().equals(parts[0]))
 			.findFirst()
 			.orElseThrow(() -> DataHost.refusal(wrong + ": write postgres, mariadb, mysql, sqlite:PATH or live"));
-		List<String> paths = (parts.length > 1) ? DatabasePaths.split(parts[1]) : switch (kind) {
+		List<String> paths = (parts.length > 1) ? UnixPaths.split(parts[1]) : switch (kind) {
 			case POSTGRES -> DatabasePaths.variable(container.config(), DatabasePaths.PGDATA).toList();
 			case MARIADB, MYSQL -> List.of("/var/lib/mysql");
 			case SQLITE -> List.of();

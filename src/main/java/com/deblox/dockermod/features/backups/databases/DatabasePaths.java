@@ -43,7 +43,7 @@ public record DatabasePaths(List<String> all, @Nullable String postgres) {
 	static DatabasePaths of(ContainerDetails container, ImageDetails image, String label) {
 		List<String> all = label.isEmpty()
 				? ofServer(container, image).filter((path) -> mountOf(container, path).isPresent()).toList()
-				: split(label).stream().filter((path) -> !path.equals("none")).toList();
+				: UnixPaths.split(label).stream().filter((path) -> !path.equals("none")).toList();
 		for (String path : all) {
 			if (mountOf(container, path).isEmpty()) {
 				throw DataHost.refusal("The label " + Labels.DUMP_REPLACES + " of " + container.name() + " names "
@@ -52,15 +52,6 @@ public record DatabasePaths(List<String> all, @Nullable String postgres) {
 			}
 		}
 		return new DatabasePaths(all, postgresOf(container).filter((path) -> UnixPaths.isIn(path, all)).orElse(null));
-	}
-
-	/** Reads a label's list of paths. */
-	public static List<String> split(String label) {
-		return Stream.of(label.split(","))
-			.map((path) -> UnixPaths.clean(path.strip()))
-			.filter((path) -> !path.isEmpty())
-			.distinct()
-			.toList();
 	}
 
 	public static Optional<String> postgresOf(ContainerDetails container) {

@@ -57,7 +57,7 @@ public record ForeignDatabases(MoveSelection selection, DataHost self) {
 	 * Returns the volumes and folders with the database that a container's labels name.
 	 */
 	private Stream<String> storageOf(ContainerDetails container) {
-		List<String> left = DatabasePaths.split(BackupLabels.read(Labels.BACKUP_LEAVE, container, this.self));
+		List<String> left = UnixPaths.split(BackupLabels.read(Labels.BACKUP_LEAVE, container, this.self));
 		return pathsOf(container).stream()
 			.flatMap((path) -> DatabasePaths.mountOf(container, path).stream())
 			.filter((mount) -> !left.contains(mount.destination()))

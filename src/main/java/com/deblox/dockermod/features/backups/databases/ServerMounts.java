@@ -10,6 +10,8 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.deploys.extensions.DatabaseMounts;
@@ -25,7 +27,7 @@ public final class ServerMounts implements DatabaseMounts {
 		List<String> paths = new ArrayList<>();
 		if (!isSqlite) {
 			labelled.map(Database::paths).ifPresent(paths::addAll);
-			paths.addAll(DatabasePaths.split(container.label(Labels.DUMP_REPLACES)));
+			paths.addAll(UnixPaths.split(container.label(Labels.DUMP_REPLACES)));
 			// the image of WordPress declares a volume, as that of Redis does
 			if (isCopied && !container.label(Labels.BACKUP).strip().equals(Labels.BACKUP_LIVE)) {
 				(image.isMissing() ? new CreateRequest(container.config()).volumePaths() : image.volumePaths())
@@ -42,6 +44,13 @@ public final class ServerMounts implements DatabaseMounts {
 		List<String> roots = found.stream().map(MountPoint::destination).toList();
 		return container.mounts()
 			.filter((mount) -> DatabasePaths.isStorage(mount) && UnixPaths.isIn(mount.destination(), roots));
+	}
+
+	@Override
+	public Stream<ComposeMount> find(ComposeService service, ImageDetails image, boolean isCopied) {
+		List<String> paths = find(PlannedContainer.of(service, image), image, isCopied).map(MountPoint::destination)
+			.toList();
+		return service.mounts().filter((mount) -> mount.hasSource() && paths.contains(mount.destination()));
 	}
 
 	private static Optional<Database> readLabel(ContainerDetails container) {

@@ -30,6 +30,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -39,7 +40,6 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
-import com.deblox.dockermod.features.backups.databases.DatabasePaths;
 import com.deblox.dockermod.features.compose.IsolatedModel;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -237,7 +237,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	private List<String> leftPaths(NodeName node, ContainerSummary row) {
 		DataHost host = this.hosts.open(node, RequestContext.ofNode());
 		ContainerDetails container = host.client().find(row.id());
-		return (container != null) ? DatabasePaths.split(BackupLabels.read(Labels.BACKUP_LEAVE, container, host))
+		return (container != null) ? UnixPaths.split(BackupLabels.read(Labels.BACKUP_LEAVE, container, host))
 				: List.of();
 	}
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.backups.records.BackupSubjects;
+import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
@@ -128,6 +130,9 @@ public final class Backups {
 		addMounts(found, summaries, fields);
 		addProject(summaries, fields);
 		fields.addContainers(this.expected.describeTasks(summaries));
+		if (this.expected.hasSchedules(summaries)) {
+			fields.markSchedules();
+		}
 		InputStream blobs = new SequenceInputStream(
 				Objects.requireNonNullElse(openSnapshots(summaries, fields, errors), InputStream.nullInputStream()),
 				(withImages && fields.hasProject()) ? this.images.save(fields.containers(), fields, errors::add)
@@ -286,6 +291,13 @@ public final class Backups {
 		this.expected.checkLabelsKnown(plans);
 		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context,
 				(drift) -> manifest.addDrift(List.of(drift))));
+		for (TaskMount mount : this.expected.findUnsavedOfTasks(found.getFirst().order(), plans)) {
+			// projects have had complete backups beside such a task, which may never have
+			// run
+			Consumer<String> report = mount.scheduled() ? errors::add : manifest::addNote;
+			report.accept("The backup lacks " + mount.describe()
+					+ ": use a volume of the project, or name that mount in the label " + Labels.BACKUP_LEAVE + ".");
+		}
 		return plans;
 	}
 

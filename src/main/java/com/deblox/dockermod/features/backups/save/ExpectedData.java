@@ -21,7 +21,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
-import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -31,11 +30,11 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
-import com.deblox.dockermod.features.backups.databases.DatabasePaths;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.ServicePlacement;
+import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -95,9 +94,6 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 		}
 		findDrift(id, files, inspect(plans), context).forEach(drift);
 		List<String> errors = new ArrayList<>();
-		model.allServices()
-			.filter(ComposeService::isScheduled)
-			.forEach((job) -> errors.addAll(findUnsavedOfJob(job, model, files, order, plans.values())));
 		model.allServices().forEach((service) -> {
 			String name = service.name();
 			int count = Collections.frequency(replicas, name);
@@ -121,18 +117,18 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	}
 
 	/** The hosts find the project's own volumes without a container, but nothing else. */
-	private static List<String> findUnsavedOfJob(ComposeService job, ComposeModel model, SavedProject files,
-			MoveOrder order, Collection<BackupPlan.Summary> plans) {
-		List<String> left = DatabasePaths.split(job.label(Labels.BACKUP_LEAVE));
-		return job.mounts()
-			.filter((mount) -> mount.hasSource() && !mount.isReadOnly() && !left.contains(mount.destination())
-					&& (mount.isBind() || !model.volume(mount.source()).isCreatedByCompose()))
-			.map((mount) -> sourceOf(model, mount))
-			.filter((source) -> !source.isEmpty() && !files.carries(source) && !UnixPaths.isIn(source, order.leave())
-					&& plans.stream().noneMatch((plan) -> UnixPaths.isIn(source, plan.sources().keySet())))
-			.map((source) -> "The backup lacks " + source + ", which only the scheduled service " + job.name()
-					+ " mounts: use a volume of the project, or name that mount in the label " + Labels.BACKUP_LEAVE
-					+ ".")
+	List<TaskMount> findUnsavedOfTasks(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans) {
+		return plans.entrySet()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.getValue().project())
+				.flatMap((files) -> this.catalog.taskMounts(files.name(), files.owner(), plan.getKey())
+					.stream()
+					.filter((mount) -> !files.carries(mount.source()))))
+			.distinct()
+			.filter((mount) -> !mount.left() && !UnixPaths.isIn(mount.source(), order.leave())
+					&& plans.values()
+						.stream()
+						.noneMatch((plan) -> UnixPaths.isIn(mount.source(), plan.sources().keySet())))
 			.toList();
 	}
 
@@ -153,6 +149,13 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 			.map((task) -> new SavedContainer(task.service(), task.service(), "", false, task.name(), task.id(),
 					this.images.find(task.id()).stream().flatMap(ImageDetails::digests).distinct().toList(), Map.of()))
 			.toList();
+	}
+
+	boolean hasSchedules(Map<NodeName, BackupPlan.Summary> plans) {
+		return plans.entrySet()
+			.stream()
+			.anyMatch((plan) -> Stream.ofNullable(plan.getValue().project())
+				.anyMatch((files) -> this.catalog.hasSchedules(files.name(), files.owner(), plan.getKey())));
 	}
 
 	/** Whether a lost host is known to have no data of the project in some plans. */
@@ -261,9 +264,10 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 		ComposeService service = model.service(name);
 		List<String> missing = new ArrayList<>(
 				service.labels().containsKey(Labels.DUMP) ? List.of("the dump") : List.of());
-		List<String> left = DatabasePaths.split(service.label(Labels.BACKUP_LEAVE));
+		List<String> left = UnixPaths.split(service.label(Labels.BACKUP_LEAVE));
 		for (ComposeMount mount : service.mounts().toList()) {
-			String source = left.contains(mount.destination()) ? "" : sourceOf(model, mount);
+			String source = left.contains(mount.destination()) ? ""
+					: HostPaths.dataOf(mount, model.volume(mount.source()));
 			boolean isWrittenFolder = source.startsWith("/") && !mount.isReadOnly();
 			if (!source.isEmpty() && !files.carries(source) && !UnixPaths.isIn(source, order.leave())
 					&& plans.entrySet()
@@ -291,17 +295,6 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	/** Whether the rules of a service let it use the folder that a host has. */
 	private boolean reaches(JsonNode service, String folder, NodeName host, RequestContext context) {
 		return this.properties.isShared(folder) || this.placement.hostsFor(service, host, context).contains(host);
-	}
-
-	/** Returns the named volume or the folder with a mount's data, or an empty string. */
-	private static String sourceOf(ComposeModel model, ComposeMount mount) {
-		String source = mount.source();
-		if (mount.isBind()) {
-			String path = UnixPaths.clean(source);
-			return (HostPaths.isOfHost(path) || (HostPaths.isOfSystem(path) && mount.isReadOnly())) ? "" : path;
-		}
-		ComposeVolume volume = model.volume(source);
-		return volume.isTmpfs() ? "" : volume.folder().orElseGet(volume::name);
 	}
 
 	private boolean hasAnonymousVolume(ComposeService service, String image) {

@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
-import com.deblox.dockermod.features.backups.databases.DatabasePaths;
 import com.deblox.dockermod.features.backups.databases.ForeignDatabases;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.moves.MountReport;
@@ -47,7 +46,7 @@ public record LeftMounts(MoveSelection rest, List<MountReport> reports) {
 		List<MountReport> reports = new ArrayList<>();
 		List<ContainerDetails> containers = new ArrayList<>();
 		for (ContainerDetails container : all.containers()) {
-			List<String> paths = new ArrayList<>(DatabasePaths.split(labels.apply(container)));
+			List<String> paths = new ArrayList<>(UnixPaths.split(labels.apply(container)));
 			ObjectNode json = (ObjectNode) container.json().deepCopy();
 			ArrayNode kept = json.putArray("Mounts");
 			container.mounts().forEach((mount) -> {

@@ -74,7 +74,7 @@ public record NightlyStopCheck(BackupRecords records) implements FeatureCheck {
 					: (mount.isVolume() && !deploy.model().volume(mount.source()).isTmpfs()))
 			.map(ComposeMount::destination)
 			.forEach(paths::add);
-		DatabasePaths.split(service.label(Labels.BACKUP_LEAVE)).forEach(paths::remove);
+		UnixPaths.split(service.label(Labels.BACKUP_LEAVE)).forEach(paths::remove);
 		return paths;
 	}
 

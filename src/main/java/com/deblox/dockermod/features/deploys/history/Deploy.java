@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -41,6 +42,7 @@ import tools.jackson.databind.JsonNode;
  * @param journal what is left to finish or to roll back, or {@code null}
  * @param report older nodes write none
  * @param tasks the services to which it has given no container
+ * @param taskMounts the data of these that lies outside the project's volumes
  * @param schedules the schedule of each task that has one
  */
 public record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
@@ -48,6 +50,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping, List<String> waiting,
 		@Nullable Journal journal, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tasks,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskMount> taskMounts,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Schedule> schedules) implements DurableMap.Value {
 
 	/**
@@ -57,6 +60,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
 		waiting = Objects.requireNonNullElse(waiting, List.of());
 		tasks = Objects.requireNonNullElse(tasks, List.of());
+		taskMounts = Objects.requireNonNullElse(taskMounts, List.of());
 		schedules = Objects.requireNonNullElse(schedules, Map.of());
 	}
 
@@ -94,8 +98,11 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		return copy((next) -> next.schedules = schedules);
 	}
 
-	public Deploy withTasks(List<String> tasks) {
-		return copy((next) -> next.tasks = tasks);
+	public Deploy withTasks(List<String> tasks, List<TaskMount> mounts) {
+		return copy((next) -> {
+			next.tasks = tasks;
+			next.taskMounts = mounts;
+		});
 	}
 
 	public Deploy with(@Nullable Journal journal) {
@@ -169,6 +176,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		next.journal = this.journal;
 		next.report = this.report;
 		next.tasks = this.tasks;
+		next.taskMounts = this.taskMounts;
 		next.schedules = this.schedules;
 		change.accept(next);
 		return next.build(project, this.number, this.began, this.by, this.rollbackTo, this.layout);
@@ -366,13 +374,15 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 		private List<String> tasks = List.of();
 
+		private List<TaskMount> taskMounts = List.of();
+
 		private Map<String, Schedule> schedules = Map.of();
 
 		Deploy build(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
 				ProjectLayout layout) {
 			return new Deploy(project, number, this.state, this.changed, began, by, rollbackTo, layout, this.files,
 					this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report, this.tasks,
-					this.schedules);
+					this.taskMounts, this.schedules);
 		}
 
 	}

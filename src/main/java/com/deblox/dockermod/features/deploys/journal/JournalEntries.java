@@ -15,6 +15,7 @@ import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
@@ -95,7 +96,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			last.versions().forEach(versions::putIfAbsent);
 			return running.withReport(running.described().ended(services, replaced))
 				.succeeded(last.images(), last.overlapping(), last.waiting(), versions)
-				.withTasks(last.tasks())
+				.withTasks(last.tasks(), last.taskMounts())
 				.withSchedules(last.schedules());
 		}
 		boolean keepsImages = run.request().origin() != Origin.OPENED;
@@ -111,7 +112,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		return running.withReport(running.described().ended(services, replaced))
 			.succeeded(used, findOverlapping(run, now), waiting, versions)
 			.withSchedules(Schedule.allOf(run.model(), this.history.schedules(run.project()), this.history.now()))
-			.withTasks(List.copyOf(run.model().tasks().keySet()));
+			.withTasks(List.copyOf(run.model().tasks().keySet()), TaskMount.allOf(run.model()));
 	}
 
 	/**

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -66,9 +67,26 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 			.flatMap(List::stream)
 			.anyMatch((source) -> (!source.startsWith("/") || entry.node().equals(this.cluster.self()))
 					&& own.reaches(source))
-				&& this.cluster.nodes()
-					.stream()
-					.anyMatch((node) -> node.name().equals(entry.node()) && node.state() == NodeState.UP);
+				&& isUp(entry.node());
+	}
+
+	private boolean isUp(NodeName host) {
+		return this.cluster.nodes()
+			.stream()
+			.anyMatch((node) -> node.name().equals(host) && node.state() == NodeState.UP);
+	}
+
+	/** Inspects the one-off containers of a project that run. */
+	List<ContainerDetails> findOneOffs(ProjectId project) {
+		return this.index
+			.byProject(ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner()))
+			.stream()
+			.filter((entry) -> entry.isRunning() && isUp(entry.node())
+					&& Stream.ofNullable(ReplicaTrait.of(entry))
+						.anyMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)))
+			.flatMap((entry) -> Stream.ofNullable(clientOf(entry.node(), RequestContext.ofNode()).find(entry.id())))
+			.filter(ContainerDetails::hasProcess)
+			.toList();
 	}
 
 	boolean hasDatabase(ContainerSummary replica, RequestContext context) {

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ OneOffs.class, TaskContainers.class, DatabaseGuard.class })
+@Import({ OneOffs.class, TaskContainers.class, DatabaseGuard.class, WriterCheck.class })
 class OneOffsConfiguration {
 
 	@Bean

@@ -66,7 +66,8 @@ class DeployHistoryTests {
 
 	private static Deploy deploy(ProjectId project, long number, String text) {
 		return new Deploy(project, number, Deploy.State.DONE, 0, number, "ann", null, ProjectLayout.of("/srv"),
-				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null, null, List.of(), Map.of());
+				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null, null, List.of(), List.of(),
+				Map.of());
 	}
 
 	@Test

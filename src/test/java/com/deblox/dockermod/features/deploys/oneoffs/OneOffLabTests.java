@@ -191,6 +191,30 @@ class OneOffLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
+	void deployStartsNoDatabaseWhileAOneOffCanWriteItsFiles() throws IOException {
+		deploy("node1", """
+				    volumes: ['data:/data']
+				    labels: {dockermod.backup: 'postgres:/data'}
+				  tool: {image: busybox, scale: 0, stop_signal: SIGKILL, volumes: ['data:/other']}
+				volumes: {data: }
+				""");
+		DeployLab.docker("stop", "shop-web-1");
+		String guarded = shop().run("run", "-p", "shop", "-d", "tool", "sleep", "1000").strip();
+		shop().deploy("--from-checkout");
+		DeployLab.docker("stop", guarded);
+		shop().run("projects", "remove", "shop");
+		for (String service : List.of("web", "tool")) {
+			String name = shop().run("run", "-p", "shop", "-d", service, "sleep", "1000").strip();
+			Dockermod refused = shop().tryDeploy("--from-checkout");
+			assertThat(refused.err()).contains(name + " can write to the files of web");
+			assertThat(refused.status()).isEqualTo(1);
+			DeployLab.docker("stop", name);
+		}
+		shop().deploy("--from-checkout");
+	}
+
+	@Test
 	@Tag("release-outages")
 	void detachedRunOutlivesItsNode() throws IOException {
 		deploy("node2", "    ports: ['18080:80']\n");
