@@ -51,7 +51,7 @@
   const missing = $derived(missingIn(error + checked?.objections) ?? (lacksVariables ? '.env' : undefined));
 
   $effect(() => {
-    const changes = checked?.services.filter(({ action }) => action !== 'keep').length ?? 0;
+    const changes = checked?.services.filter((step) => step.action !== 'keep' || step.changes).length ?? 0;
     const findings = (checked?.warnings.length ?? 0) + (checked?.objections?.length ?? 0);
     const plan = (changes > 0 ? `${count(changes, 'service')} will change` : 'No service will change') + (findings > 0 ? `, ${count(findings, 'warning')}` : '');
     summary = mistake ? `Error in ${mistake.file}, line ${mistake.line}` : error ? 'The check has failed' : isTaken ? 'The name is taken' : checked ? plan : '';

@@ -18,7 +18,7 @@
   {#each steps as step (step.service)}
     {@const { service, action, image, containers, order, reason, changes } = step}
     <li>
-      <span class="badge {TONES[action]}">{WORDS[action]}</span>
+      <span class="badge {TONES[action]}">{action === 'keep' && changes ? 'Next run' : WORDS[action]}</span>
       <div>
         <strong>{service}</strong>
         <span class="mono soft">{containers > 1 || action === 'scale' ? `${containers} × ` : ''}{image}</span>

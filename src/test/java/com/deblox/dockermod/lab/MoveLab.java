@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Http.Answer;
@@ -193,6 +194,18 @@ public final class MoveLab {
 			lab.engines().forEach(LabDaemon::clear);
 			removeTools();
 		}
+	}
+
+	/**
+	 * Gives up the projects that the cluster misses. It takes some seconds to notice a
+	 * removal, and an earlier test can have replaced the host's disk sooner.
+	 */
+	public static void forgetLostProjects() {
+		Pattern.compile("'dockermod (backup --forget [^']+)'")
+			.matcher(LabTests.node1.send("GET", "/cluster/backups").text())
+			.results()
+			.map((advice) -> Dockermod.run(LabTests.node1, advice.group(1).split(" ", -1)))
+			.forEach((command) -> assertThat(command.status()).as(command.toString()).isZero());
 	}
 
 	/** A node would remove its helper image a minute later, during another test. */

@@ -145,9 +145,9 @@ public final class ProjectCatalog {
 		Map<String, Integer> services = new TreeMap<>();
 		this.history.of(project).stream().findFirst().ifPresent((last) -> {
 			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
-				.filter((name) -> !last.tasks().contains(name))
 				.forEach((name) -> services.put(name, 0));
 			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
+			last.tasks().forEach(services::remove);
 		});
 		return services;
 	}
@@ -230,6 +230,19 @@ public final class ProjectCatalog {
 			.map(Deploy::project)
 			.distinct()
 			.collect(Collectors.toMap(Function.identity(), this.history::schedules));
+	}
+
+	/** Returns the projects that have jobs, and no service that keeps running. */
+	public List<ProjectId> withOnlyJobs() {
+		return schedules().entrySet()
+			.stream()
+			.filter((project) -> project.getValue().values().stream().anyMatch(Schedule::standalone))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	public boolean hasOnlyJobs(String name, String owner, NodeName home) {
+		return withOnlyJobs().contains(new ProjectId(name, owner, home.value()));
 	}
 
 	/**

@@ -125,12 +125,12 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 		}
 	}
 
-	MoveOrder of(String kind, String name) {
+	public MoveOrder of(String kind, String name) {
 		return new MoveOrder(kind, name, kind.equals(PROJECT) ? this.owner : null, this.to, this.from, this.leave,
 				this.acceptsDifferences);
 	}
 
-	MoveOrder withOwner(@Nullable String owner) {
+	public MoveOrder withOwner(@Nullable String owner) {
 		return new MoveOrder(this.kind, this.name, owner, this.to, this.from, this.leave, this.acceptsDifferences);
 	}
 

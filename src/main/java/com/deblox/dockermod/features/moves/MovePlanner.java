@@ -101,7 +101,8 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		List<NetworkDetails> networks = networks(selection, project, source, node);
 		warnings.addAll(warnings(selection, chosen, folders.left(), networks, node));
 		List<String> missing = new ArrayList<>(folders.missing());
-		if (selection.isProject() && selection.containers().isEmpty()) {
+		if (selection.isProject() && selection.containers().isEmpty()
+				&& !this.files.hasOnlyJobs(order.name(), selection.owner(), source.name())) {
 			missing.add(MoveSelection.withoutContainers(order.name()));
 		}
 		List<MountReport> mounts = MountReport.list(source.name(), selection,

@@ -48,12 +48,12 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	private static final int MOST = 200;
 
 	static MoveSelection of(DataHost source, MoveOrder order) {
-		return of(source, order, BridgeNetworks.of(source), false);
+		return of(source, order, BridgeNetworks.of(source), false).checkFound(source);
 	}
 
 	/**
 	 * Selects the objects of a backup. Unlike a move, it leaves out other projects, and
-	 * the containers that only share a network with the subject.
+	 * the containers that only share a network with the subject. It can be empty.
 	 */
 	public static MoveSelection ofBackup(DataHost source, MoveOrder order) {
 		return of(source, order, new BridgeNetworks(Map.of()), true);
@@ -78,16 +78,20 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 				row.volumes().map(all::get).filter(Objects::nonNull).forEach(selection::add);
 			}
 		}
-		if (selection.containers.isEmpty() && selection.volumes.isEmpty()) {
-			throw new EngineException(ErrorCode.NOT_FOUND, source.name(),
-					source.name() + " has no " + order.kind() + " " + order.name());
-		}
 		selection.checkOwner();
 		if (!isBackup) {
 			selection.checkSeparable(bridges);
 		}
 		selection.volumes.sort(Comparator.comparing(DockerObject::name));
 		return selection;
+	}
+
+	public MoveSelection checkFound(DataHost source) {
+		if (this.containers.isEmpty() && this.volumes.isEmpty()) {
+			throw new EngineException(ErrorCode.NOT_FOUND, source.name(),
+					source.name() + " has no " + this.order.kind() + " " + this.order.name());
+		}
+		return this;
 	}
 
 	private boolean isNamed(DockerObject object, String kind) {
@@ -236,7 +240,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 			.filter((object) -> !object.label(Labels.PROJECT).isEmpty())
 			.map(DataHost::owner)
 			.findFirst()
-			.orElse("");
+			.orElse(Objects.toString(this.order.owner(), ""));
 	}
 
 	/** Returns the project as the index names it, or an empty string. */

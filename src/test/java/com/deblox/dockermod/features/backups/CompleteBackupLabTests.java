@@ -14,6 +14,7 @@ import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,11 @@ class CompleteBackupLabTests extends LabTests {
 	@BeforeAll
 	static void needSandbox() {
 		assumeTrue(Lab.hasLandlock());
+	}
+
+	@BeforeEach
+	void missNothing() {
+		MoveLab.forgetLostProjects();
 	}
 
 	@AfterEach

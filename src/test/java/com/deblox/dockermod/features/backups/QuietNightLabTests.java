@@ -15,6 +15,7 @@ import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,11 @@ class QuietNightLabTests extends AbstractRestoreLabTests {
 	private static final String WEB = "image: busybox, command: httpd -f -h /d, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}";
 
 	private final List<Process> processes = new ArrayList<>();
+
+	@BeforeEach
+	void missNothing() {
+		MoveLab.forgetLostProjects();
+	}
 
 	@AfterEach
 	void endNights() {

@@ -48,6 +48,7 @@ class RestoreHostsLabTests extends LabTests {
 	static void allHostsShareTheDisk() {
 		lab.run("start-host", "node3");
 		awaitWhole();
+		MoveLab.forgetLostProjects();
 	}
 
 	@AfterEach

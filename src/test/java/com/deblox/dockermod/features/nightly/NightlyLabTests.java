@@ -55,6 +55,7 @@ class NightlyLabTests extends LabTests {
 
 	@BeforeEach
 	void setUp() {
+		MoveLab.forgetLostProjects();
 		MoveLab.clear();
 		dockermod(0, "backups setup " + repository() + " --try --directory " + this.folder);
 	}

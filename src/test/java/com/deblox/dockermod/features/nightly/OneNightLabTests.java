@@ -1,15 +1,19 @@
 package com.deblox.dockermod.features.nightly;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +31,7 @@ class OneNightLabTests extends LabTests {
 
 	@BeforeEach
 	void setUp() {
+		MoveLab.forgetLostProjects();
 		clear();
 		dockermod("backups setup " + repository() + " --try --directory " + this.folder);
 	}
@@ -80,6 +85,42 @@ class OneNightLabTests extends LabTests {
 		finally {
 			MoveLab.clear();
 			await(30).until(() -> node1.send("DELETE", "/cluster/projects/diary/files?node=node1").status() == 204);
+		}
+	}
+
+	@Test
+	@Tag("release-variants")
+	void projectsWithOnlyJobsAreSavedAndComeBack() throws IOException {
+		assumeTrue(Lab.hasLandlock());
+		String job = "services:\n  job: {image: busybox, command: 'true', labels: {dockermod.schedule: '@yearly'}";
+		Path cron = MoveLab.project(this.folder, "cron", job + ", volumes: ['state:/s']}\nvolumes: {state: {}}");
+		Path ping = MoveLab.project(this.folder, "ping", job + "}");
+		String deploy = "deploy --from-checkout --pull never --on node2 --project-directory ";
+		try {
+			assertThat(dockermod(deploy + cron)).containsPattern("job +keep .* new\n");
+			dockermod(deploy + ping);
+			assertThat(dockermod(deploy + ping)).doesNotContain("next run gets");
+			MoveLab.project(this.folder, "ping", job + ", user: nobody}");
+			assertThat(dockermod(deploy + ping)).containsPattern("job +keep .* user\n");
+			assertThat(dockermod("history -p ping")).contains("job: user");
+			dockermod("run -p cron -d job touch /s/monday");
+			await(60).untilAsserted(() -> assertThat(dockermod("status -p cron")).contains("succeeded"));
+			await(60).until(() -> node1.listedIds().isEmpty());
+			assertThat(dockermod("backups run --directory " + this.folder)).contains("2 of 2 backups are complete")
+				.containsPattern("project +cron +complete")
+				.containsPattern("project +ping +complete");
+			List.of("cron", "ping").forEach((name) -> dockermod("projects purge -p " + name + " --volumes --yes"));
+			for (String name : List.of("cron", "ping")) {
+				dockermod("restore " + name + " node2 --at latest --start");
+				assertThat(dockermod("status -p " + name)).contains("@yearly");
+			}
+			dockermod("move cron node3");
+			assertThat(dockermod("status -p cron")).contains("@yearly");
+			assertThat(MoveLab.onDaemon("node3", "run --rm -v cron_state:/s busybox ls /s")).isEqualTo("monday");
+		}
+		finally {
+			List.of("cron", "ping")
+				.forEach((name) -> Dockermod.run(node1, "projects", "purge", "-p", name, "--volumes", "--yes"));
 		}
 	}
 

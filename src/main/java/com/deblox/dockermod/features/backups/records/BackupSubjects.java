@@ -41,6 +41,7 @@ import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.compose.IsolatedModel;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -48,13 +49,16 @@ import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.SourceFinder;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Finds what the cluster has to back up.
  */
-public record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources, DataHosts hosts) {
+public record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources, DataHosts hosts,
+		ProjectCatalog catalog) {
 
 	private static final Duration TIME = Duration.ofMinutes(1);
 
@@ -70,18 +74,23 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	}
 
 	/**
-	 * Returns the projects with containers, from memory. The copies of a restore are not
-	 * among them, and neither is one in which a node runs.
+	 * Returns the projects with containers or jobs, from memory. The copies of a restore
+	 * are not among them, and neither is one in which a node runs.
 	 */
 	List<Found> projects() {
-		return projects((container) -> true);
+		return projects((name) -> true);
 	}
 
-	private List<Found> projects(Predicate<ContainerEntry> filter) {
-		return this.containers.all()
-			.stream()
-			.filter(filter)
-			.map(ContainerEntry::project)
+	private List<Found> projects(Predicate<String> isWanted) {
+		return Stream
+			.concat(this.containers.all()
+				.stream()
+				.filter((container) -> isWanted.test(container.labels().getOrDefault(Labels.PROJECT, "")))
+				.map(ContainerEntry::project),
+					this.catalog.withOnlyJobs()
+						.stream()
+						.filter((project) -> isWanted.test(project.name()))
+						.map(BackupSubjects::inIndex))
 			.filter((project) -> !project.isEmpty())
 			.distinct()
 			.sorted()
@@ -95,8 +104,17 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	 */
 	Stream<Found> projectsOf(String project) {
 		List<ContainerEntry> all = this.containers.byProject(project);
-		String name = all.isEmpty() ? "" : all.getFirst().labels().getOrDefault(Labels.PROJECT, "");
-		if (all.isEmpty() || all.stream().anyMatch(BackupSubjects::runsNode) || isCopy(name, all)) {
+		if (all.isEmpty()) {
+			List<ProjectId> homes = this.catalog.withOnlyJobs()
+				.stream()
+				.filter((one) -> inIndex(one).equals(project))
+				.toList();
+			return homes.stream()
+				.map((one) -> new Found(new BackupSubject(MoveOrder.PROJECT, one.name(), one.owner(),
+						(homes.size() > 1) ? one.node() : ""), new NodeName(one.node()), List.of()));
+		}
+		String name = all.getFirst().labels().getOrDefault(Labels.PROJECT, "");
+		if (all.stream().anyMatch(BackupSubjects::runsNode) || isCopy(name, all)) {
 			return Stream.empty();
 		}
 		boolean isOne = all.stream().map(ContainerEntry::home).distinct().count() == 1;
@@ -107,6 +125,21 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			.map((part) -> new Found(new BackupSubject(MoveOrder.PROJECT, name,
 					Objects.requireNonNullElse(all.getFirst().owner(), ""), part.getKey()),
 					part.getValue().getFirst().home(), part.getValue()));
+	}
+
+	private static String inIndex(ProjectId project) {
+		return ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());
+	}
+
+	/**
+	 * Finds the home of a project that has jobs and no container, and completes the
+	 * order. Nothing on a host may show that it exists.
+	 */
+	public Optional<SourceFinder.Found> findHomeOfJobs(MoveOrder order) {
+		return Optional.ofNullable(find(order))
+			.filter((found) -> found.subject().isProject() && found.containers().isEmpty())
+			.map((found) -> new SourceFinder.Found(found.home(),
+					order.of(MoveOrder.PROJECT, order.name()).withOwner(found.subject().owner())));
 	}
 
 	private static boolean runsNode(@Nullable ContainerEntry container) {
@@ -130,7 +163,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	 */
 	@Nullable Found find(MoveOrder order) {
 		List<Found> found = !List.of(MoveOrder.PROJECT, "name").contains(order.kind()) ? List.of()
-				: projects((container) -> order.name().equals(container.labels().get(Labels.PROJECT))).stream()
+				: projects(order.name()::equals).stream()
 					.filter((one) -> order.owner() == null || order.owner().equals(one.subject().owner()))
 					.toList();
 		if (found.isEmpty() && !order.kind().equals(MoveOrder.PROJECT)) {
@@ -210,7 +243,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			taken.addAll(leftVolumes(node.name(), ContainerSummary.allOf(mounting)));
 			VolumeDetails.allOf(listed)
 				.stream()
-				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume)
+				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume, node.name())
 						&& (!HostVolumes.isShared(volume)
 								|| shared.add(volume.name() + " " + VolumeStorage.of(volume.json()))))
 				.map(VolumeDetails::name)
@@ -248,13 +281,14 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			.anyMatch((path) -> !HostPaths.isOfHost(path) && !HostPaths.isOfSystem(path));
 	}
 
-	private boolean isOutside(VolumeDetails volume) {
+	private boolean isOutside(VolumeDetails volume, NodeName host) {
 		String project = volume.label(Labels.PROJECT);
+		String indexed = ContainerEntry.project(project, volume.owner().isEmpty() ? null : volume.owner());
 		return OF_NODES.stream().noneMatch(volume::hasLabel) && !HostVolumes.hasProjectFiles(volume)
 				&& !volume.option("type").equals("tmpfs")
-				&& (project.isEmpty() || this.containers
-					.byProject(ContainerEntry.project(project, volume.owner().isEmpty() ? null : volume.owner()))
-					.isEmpty());
+				&& (project.isEmpty() || (this.containers.byProject(indexed).isEmpty() && this.catalog.withOnlyJobs()
+					.stream()
+					.noneMatch((one) -> inIndex(one).equals(indexed) && one.node().equals(host.value()))));
 	}
 
 	private Map<NodeName, JsonNode> ask(DockerPath path, RequestContext context) {

@@ -266,7 +266,7 @@ public final class Backups {
 		if (order.to() != null) {
 			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
 		}
-		return this.sources.findAll(order, context);
+		return this.subjects.findHomeOfJobs(order).map(List::of).orElseGet(() -> this.sources.findAll(order, context));
 	}
 
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
@@ -291,7 +291,13 @@ public final class Backups {
 		this.expected.checkLabelsKnown(plans);
 		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context,
 				(drift) -> manifest.addDrift(List.of(drift))));
-		for (TaskMount mount : this.expected.findUnsavedOfTasks(found.getFirst().order(), plans)) {
+		MoveOrder subject = found.getFirst().order();
+		if (subject.kind().equals(MoveOrder.PROJECT)
+				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)
+				&& this.subjects.findHomeOfJobs(subject).isEmpty()) {
+			errors.add(MoveSelection.withoutContainers(subject.name()));
+		}
+		for (TaskMount mount : this.expected.findUnsavedOfTasks(subject, plans)) {
 			// projects have had complete backups beside such a task, which may never have
 			// run
 			Consumer<String> report = mount.scheduled() ? errors::add : manifest::addNote;
@@ -368,10 +374,6 @@ public final class Backups {
 				orders.put(node, subject.leaving(taken));
 			}
 		});
-		if (subject.kind().equals(MoveOrder.PROJECT)
-				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)) {
-			errors.add(MoveSelection.withoutContainers(subject.name()));
-		}
 		if (orders.isEmpty() && !mayBeEmpty) {
 			throw BackupPlan.isEmpty(subject.name(), errors);
 		}

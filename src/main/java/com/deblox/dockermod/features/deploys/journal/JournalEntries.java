@@ -83,7 +83,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.services()
 			.keySet()
 			.stream()
-			.filter((name) -> now.containsKey(name) && !run.skips(name))
+			.filter((name) -> (now.containsKey(name) || run.model().service(name).replicas() == 0) && !run.skips(name))
 			.collect(Collectors.toMap(Function.identity(), changes::describe, (one, same) -> one, TreeMap::new));
 		Deploy last = run.request().isRestart() ? this.history.find(run.project(), running.rollbackTo()).orElse(null)
 				: null;

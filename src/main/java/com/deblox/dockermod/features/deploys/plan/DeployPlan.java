@@ -79,7 +79,7 @@ public record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containe
 	public Map<String, String> describeChanges() {
 		Map<String, String> changes = new TreeMap<>();
 		this.steps.stream()
-			.filter((step) -> !step.is(DeployStep.Action.KEEP))
+			.filter((step) -> !step.is(DeployStep.Action.KEEP) || !step.changes().isEmpty())
 			.forEach((step) -> changes.put(step.service(),
 					step.changes().isEmpty() ? step.action().word() : String.join(", ", step.changes())));
 		return changes;

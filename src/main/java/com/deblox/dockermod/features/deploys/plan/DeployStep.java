@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param order how running replicas are replaced, or {@code null} if none is
  * @param reason why its clients can lose requests or why it waits, and what would avoid
  * that
- * @param changes why it is recreated, without any value
+ * @param changes why it is recreated, or what the next run of a task gets, without any
+ * value
  * @param limited whether the limits of its owner allow only one replica at a time
  * @param keepsAddress whether it stops first only to get its address again, for a client
  * that looks that up once

@@ -161,6 +161,11 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 				: planned.is(DeployStep.Action.SCALE)
 						? planned.because(List.of("from " + replicas(name).count() + " to " + planned.containers()))
 						: planned;
+		if (step.is(DeployStep.Action.KEEP) && step.containers() == 0 && !this.goal.request().isRestart()) {
+			List<String> causes = causesOfTask(name);
+			step = causes.isEmpty() ? step
+					: step.because(causes).withNote("It has no container, and its next run gets this version.");
+		}
 		if (step.is(DeployStep.Action.RECREATE) && this.goal.request().rollbackTo() == null
 				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
 			step = step.withNote("It gets an image again that a rollback has withdrawn.");
@@ -175,10 +180,20 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 								: " Only an administrator can then reach that, and no rollback."));
 	}
 
-	private List<String> causes(String name) {
+	/** No container shows the former version of a task, so only the history can. */
+	private List<String> causesOfTask(String name) {
+		Optional<Deploy.Image> had = last().map((deploy) -> deploy.images().get(name));
+		if (had.isEmpty()) {
+			return this.goal.model().service(name).isScheduled() ? List.of("new") : List.of();
+		}
+		return shorten(compare(name, Optional.of(this.imageIds.apply(this.goal.model().imageOf(name)))
+			.filter((id) -> !id.isEmpty() && !id.equals(had.get().id()))));
+	}
+
+	private Set<String> compare(String name, Optional<String> newImage) {
 		Set<String> causes = new LinkedHashSet<>();
 		recorded(name).ifPresent((had) -> causes.addAll(differences(had.settings(), settings(name))));
-		newImage(name).ifPresent((id) -> {
+		newImage.ifPresent((id) -> {
 			causes.remove(IMAGE);
 			causes.add(IMAGE + " " + id.replaceFirst("^\\w+:(.{12}).*", "$1"));
 		});
@@ -189,6 +204,11 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 				.filter((names) -> !names.isEmpty())
 				.orElse(List.of("files")));
 		}
+		return causes;
+	}
+
+	private List<String> causes(String name) {
+		Set<String> causes = compare(name, newImage(name));
 		if (replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED))) {
 			causes.add("undoes an update");
 		}
@@ -199,6 +219,10 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 			causes.add(this.goal.request().draft().recreate() ? "forced"
 					: recorded(name).isPresent() ? "a network, a volume or a container that it uses" : "settings");
 		}
+		return shorten(causes);
+	}
+
+	private static List<String> shorten(Set<String> causes) {
 		return Stream
 			.concat(causes.stream().sorted(Comparator.comparing((cause) -> !cause.startsWith(IMAGE))).limit(MOST_SHOWN),
 					Stream.of((causes.size() - MOST_SHOWN) + " more").filter((more) -> causes.size() > MOST_SHOWN))

@@ -22,6 +22,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
@@ -47,6 +48,8 @@ class BackupRecordsTests {
 
 	private final ResourceIndex resources = mock();
 
+	private final ProjectCatalog catalog = mock();
+
 	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
 
 	@Test
@@ -60,6 +63,13 @@ class BackupRecordsTests {
 		assertThat(recordsAt(2).problems()).extracting(Problem::output).containsExactly("the disk is full");
 		recordsAt(2).note(SHOP, "");
 		assertThat(recordsAt(3).problems()).isEmpty();
+	}
+
+	@Test
+	void failureOfAProjectWithOnlyJobsIsMissingToo() {
+		given(this.catalog.withOnlyJobs()).willReturn(List.of(new ProjectId("shop", "ann", "b")));
+		recordsAt(0).note(SHOP, "the disk is full");
+		assertThat(recordsAt(1).problems()).extracting(Problem::output).containsExactly("the disk is full");
 	}
 
 	@Test
@@ -146,8 +156,8 @@ class BackupRecordsTests {
 		given(index.all()).willReturn(this.containers);
 		given(index.byProject(any())).willAnswer(
 				(call) -> this.containers.stream().filter((one) -> one.project().equals(call.getArgument(0))).toList());
-		return new BackupRecords(this.map, new BackupSubjects(this.cluster, index, this.resources, mock()),
-				Duration.ofHours(26),
+		return new BackupRecords(this.map,
+				new BackupSubjects(this.cluster, index, this.resources, mock(), this.catalog), Duration.ofHours(26),
 				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
 	}
 
