@@ -41,7 +41,7 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 		return findAll().stream().filter((one) -> !mayRun(one)).toList();
 	}
 
-	/** A one-off command lacks the labels of its service. */
+	/** A one-off command lacks the label of its service's database. */
 	private boolean mayRun(ContainerDetails container) {
 		return isLabelled(container) || (Project.isOneOff(container)
 				&& inspect(this.host.listContainers("label", Labels.SERVICE + "=" + container.label(Labels.SERVICE)))

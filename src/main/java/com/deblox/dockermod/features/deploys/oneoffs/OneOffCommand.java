@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.CreateRequest;
@@ -90,8 +91,10 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 	 * @param defaults the {@code Config} of its image
 	 */
 	void applyTo(ObjectNode spec, String name, JsonNode defaults) {
+		boolean isLive = spec.path("Labels").path(Labels.BACKUP).asString("").strip().equals(Labels.BACKUP_LIVE);
+		// a backup finds no replica of a task, from which it could read that label
 		spec.withObjectProperty("Labels")
-			.retain(LABELS)
+			.retain(Stream.concat(LABELS.stream(), Stream.of(Labels.BACKUP).filter((label) -> isLive)).toList())
 			.put(Labels.ONE_OFF, "True")
 			.put(Labels.RUN, name)
 			.put("traefik.enable", "false");
