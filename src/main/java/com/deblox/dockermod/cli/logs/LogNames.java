@@ -142,7 +142,8 @@ final class LogNames {
 	private void addRemoved(String name, CommandException refusal) {
 		String project = isContainer(name) ? null : project();
 		this.absence = (project == null) ? refusal : new CommandException(ExitStatus.FAILED,
-				refusal.getMessage() + "\nThe project " + project + " has no service " + name + " either.", refusal);
+				refusal.getMessage() + "\nThe project " + project + " has no log of a service " + name + " either.",
+				refusal);
 		this.selectsPart = this.selectsPart || project != null;
 		this.names.add((project != null && hasKeptLogs(project + "/" + name))
 				? new DockerPath.Parameter("project", project + "/" + name)

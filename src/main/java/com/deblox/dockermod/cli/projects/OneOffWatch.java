@@ -52,7 +52,7 @@ final class OneOffWatch {
 			.filter((paths) -> !paths.isEmpty())
 			.map((paths) -> "A one-off container cannot write to " + paths
 					+ ", because a second server there can destroy a database. "
-					+ "If no database is there, give the service the label dockermod.backup=live. Otherwise, use 'docker exec', or stop the service and add --repair.");
+					+ "Use 'docker exec', or stop the service and add --repair. If no database is there, give the service the label dockermod.backup=live.");
 	}
 
 	/**

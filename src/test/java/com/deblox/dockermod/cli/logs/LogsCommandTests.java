@@ -169,7 +169,7 @@ class LogsCommandTests {
 			.isEqualTo(new CommandResult(0, "one\n", ""));
 		CommandResult unknown = CommandResult.at(this.node, "logs", "-p", "shop", "nope");
 		assertThat(unknown.status()).isEqualTo(1);
-		assertThat(unknown.err()).contains("The project shop has no service nope either");
+		assertThat(unknown.err()).contains("The project shop has no log of a service nope either");
 	}
 
 	@Test

@@ -1,6 +1,12 @@
 package com.deblox.dockermod.features.schedules;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -135,6 +141,50 @@ class ScheduleLabTests extends LabTests {
 		Dockermod moved = Dockermod.run(node1, "move", "shop", "node2", "--leave", reports);
 		assertThat(moved.out() + moved.err()).contains(ofTask).doesNotContain(ofJob);
 		assertThat(moved.status()).isZero();
+	}
+
+	@Test
+	@Tag("release-variants")
+	void logsFollowNewRunsAndAPlainBackupHoldsJobsUp() throws Exception {
+		write("""
+				    volumes: ['data:/data']
+				    labels: {dockermod.backup: live}
+				  tick: {image: busybox, volumes: ['data:/data'], labels: {dockermod.schedule: '@yearly', dockermod.backup: live}}
+				volumes: {data: }
+				""");
+		shop().deploy("--from-checkout", "--on", "node1");
+		shop().run("run", "-p", "shop", "-d", "tick", "echo", "first");
+		await(60).until(() -> DeployLab.names().equals(List.of("shop-web-1")));
+		Path out = this.folder.resolve("out");
+		Process follow = Dockermod.start(node2, out, this.folder.resolve("err"), "logs", "-f", "-p", "shop", "web",
+				"tick");
+		try {
+			await(60).untilAsserted(() -> assertThat(Files.readString(out)).contains("starting replica", "| first"));
+			shop().run("run", "-p", "shop", "-d", "tick", "echo", "second");
+			await(60).untilAsserted(() -> assertThat(Files.readString(out)).contains("| second"));
+		}
+		finally {
+			follow.destroyForcibly();
+		}
+
+		// more than the buffers on its way hold
+		DeployLab.docker("exec", "shop-web-1", "dd", "if=/dev/zero", "of=/data/large", "bs=1M", "count=150");
+		HttpRequest backup = HttpRequest.newBuilder(URI.create(node1.uri() + "/cluster/backups"))
+			.headers("Authorization", "Bearer " + node1.token(), "Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"project\": \"shop\"}"))
+			.build();
+		try (HttpClient http = HttpClient.newHttpClient();
+				InputStream _ = http.send(backup, HttpResponse.BodyHandlers.ofInputStream()).body()) {
+			await(60).untilAsserted(() -> assertThat(changing()).contains("shop"));
+		}
+		await(60).until(() -> changing().isEmpty());
+
+		shop().run("run", "-p", "shop", "-d", "tick", "sh", "-c", "while :; do date >>/data/log; sleep 0.01; done");
+		shop().run("backups", "create", "shop", "-o", this.folder + "/shop.tar");
+	}
+
+	private static List<String> changing() {
+		return node1.send("GET", "/cluster/backups").json().path("changing").findValuesAsString("name");
 	}
 
 	@Test

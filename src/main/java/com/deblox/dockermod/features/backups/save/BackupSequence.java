@@ -23,10 +23,12 @@ import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.StaleProxies;
 import com.deblox.dockermod.features.backups.journal.StoppedContainers;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.ToolContainers;
+import com.deblox.dockermod.features.moves.MoveSelection;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * stops the writers, copies, and starts them again.
  */
 public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds, HoldScopes scopes,
-		BackupJournals journals, SecretStore secrets, BackupProperties properties, StaleProxies proxies) {
+		BackupJournals journals, SecretStore secrets, BackupProperties properties, StaleProxies proxies,
+		ProjectCatalog catalog) {
 
 	/**
 	 * Starts a backup, or refuses it. The caller closes it.
@@ -51,7 +54,7 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 		String work = this.tools.begin();
 		Hold taken = null;
 		try {
-			Hold hold = (mode == BackupMode.STOP)
+			Hold hold = needsHold(plan, mode, self)
 					? this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, held)) : null;
 			taken = hold;
 			// read them again, because another change can have ended just before the hold
@@ -83,6 +86,13 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 			end(work, taken, List::of);
 			throw ex;
 		}
+	}
+
+	/** A job must not begin to write during a backup that has found no writer. */
+	private boolean needsHold(BackupPlan plan, BackupMode mode, DataHost self) {
+		MoveSelection saved = plan.selection();
+		return mode == BackupMode.STOP || (mode == BackupMode.IDLE && saved.isProject()
+				&& this.catalog.hasSchedules(saved.order().name(), saved.owner(), self.name()));
 	}
 
 	private BackupManifest manifestOf(BackupPlan plan, DumpFiles dumps, DataHost self) {

@@ -12,6 +12,8 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
@@ -33,10 +35,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers containers, DatabaseMounts mounts) {
 
-	/** Takes a spec's write access to them, and returns their paths in the container. */
+	/**
+	 * Takes a spec's write access to them, and returns their paths in the container. A
+	 * repair keeps that access, and is refused while their server runs.
+	 */
 	List<String> protect(ObjectNode spec, ProjectId project, OneOffCommand command, RequestContext context) {
-		ReadOnlyMounts own = new ReadOnlyMounts(spec.withObjectProperty("HostConfig"));
-		if (command.repair() || !own.mayWrite()) {
+		ObjectNode settings = spec.withObjectProperty("HostConfig");
+		ReadOnlyMounts own = new ReadOnlyMounts(command.repair() ? settings.deepCopy() : settings);
+		if (!own.mayWrite()) {
 			return List.of();
 		}
 		// the index can lag, and lacks anonymous volumes
@@ -53,13 +59,25 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 		hosts.forEach((id, host) -> {
 			EngineClient client = clientOf(host, context);
 			ContainerDetails other = client.find(id);
-			if (other != null) {
+			if (other != null && command.repair()) {
+				checkRepair(own, other, client);
+			}
+			else if (other != null) {
 				boolean isOfService = other.label(Labels.PROJECT).equals(project.name())
 						&& other.label(Labels.SERVICE).equals(command.service());
 				find(other, isOfService, client).forEach((mount) -> paths.addAll(own.protect(other, mount)));
 			}
 		});
 		return List.copyOf(paths);
+	}
+
+	/** A volume that an image only declares may hold no database. */
+	private void checkRepair(ReadOnlyMounts own, ContainerDetails other, EngineClient client) {
+		if (other.hasProcess()
+				&& find(other, false, client).anyMatch((mount) -> !own.protect(other, mount).isEmpty())) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "A repair could destroy the database of " + other.name()
+					+ ", which runs: stop it first with 'docker stop " + other.name() + "', or use 'docker exec'");
+		}
 	}
 
 	private boolean reaches(ReadOnlyMounts own, ContainerEntry entry) {

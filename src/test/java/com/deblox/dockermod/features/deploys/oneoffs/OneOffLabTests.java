@@ -176,7 +176,10 @@ class OneOffLabTests extends LabTests {
 				""");
 		assertThat(shell("$RUN web sh -c 'touch /uploads/a && touch /data/a' </dev/null").output())
 			.contains("/data/a: Read-only", "--repair");
+		assertThat(shell("$RUN --repair web touch /data/early </dev/null").output()).contains("docker stop shop-web-1");
+		DeployLab.docker("stop", "shop-web-1");
 		assertThat(shell("$RUN --repair web touch /data/repaired </dev/null").exit()).isZero();
+		DeployLab.docker("start", "shop-web-1");
 		Path out = this.folder.resolve("out");
 		Process run = Dockermod.start(node2, out, this.folder.resolve("err"), "run", "-p", "shop", "tool", "sh", "-c",
 				"trap 'exit 0' TERM; touch /other/b; echo private $(cat /proc/1/comm); sleep 1000 & wait");
