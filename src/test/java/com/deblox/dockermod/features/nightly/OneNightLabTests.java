@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
@@ -95,13 +96,12 @@ class OneNightLabTests extends LabTests {
 		String job = "services:\n  job: {image: busybox, command: 'true', labels: {dockermod.schedule: '@yearly'}";
 		Path cron = MoveLab.project(this.folder, "cron", job + ", volumes: ['state:/s']}\nvolumes: {state: {}}");
 		Path ping = MoveLab.project(this.folder, "ping", job + "}");
-		String deploy = "deploy --from-checkout --pull never --on node2 --project-directory ";
 		try {
-			assertThat(dockermod(deploy + cron)).containsPattern("job +keep .* new\n");
-			dockermod(deploy + ping);
-			assertThat(dockermod(deploy + ping)).doesNotContain("next run gets");
+			assertThat(deploy(cron)).containsPattern("job +keep .* new\n");
+			deploy(ping);
+			assertThat(deploy(ping)).doesNotContain("next run gets");
 			MoveLab.project(this.folder, "ping", job + ", user: nobody}");
-			assertThat(dockermod(deploy + ping)).containsPattern("job +keep .* user\n");
+			assertThat(deploy(ping)).containsPattern("job +keep .* user\n");
 			assertThat(dockermod("history -p ping")).contains("job: user");
 			dockermod("run -p cron -d job touch /s/monday");
 			await(60).untilAsserted(() -> assertThat(dockermod("status -p cron")).contains("succeeded"));
@@ -122,6 +122,10 @@ class OneNightLabTests extends LabTests {
 			List.of("cron", "ping")
 				.forEach((name) -> Dockermod.run(node1, "projects", "purge", "-p", name, "--volumes", "--yes"));
 		}
+	}
+
+	private static String deploy(Path project) {
+		return new DeployLab(project, node1).deploy("--from-checkout", "--pull", "never", "--on", "node2");
 	}
 
 	private static void clear() {
