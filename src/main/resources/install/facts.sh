@@ -29,6 +29,7 @@ touches_docker() {
 facts() {
   echo "name=$(uname -n)"
   has apt-get && has ip && [ -d /run/systemd/system ] || return 0
+  [ -e /etc/dockermod/cluster.yaml ] || dpkg_facts
   echo "architecture=$(dpkg --print-architecture)"
   echo "libc=$(version_of libc6)"
   echo "free=$(df --output=avail -m /usr /var/tmp | sed 1d | sort -n | head -n 1)"
@@ -41,6 +42,14 @@ facts() {
   docker_facts
   [ -e /etc/dockermod/cluster.yaml ] || package_facts
 } 2>/dev/null
+
+# apt goes on if the command is interrupted, and a new server can run its own upgrade. All other facts depend on their end.
+dpkg_facts() {
+  apt-get -qq -o DPkg::Lock::Timeout=600 check >/dev/null
+  if [ -n "$(ls /var/lib/dpkg/updates)" ] || dpkg-query --show --showformat '${db:Status-Status}\n' | grep -Eq 'half|unpacked'; then
+    echo unfinished=yes
+  fi
+}
 
 network_facts() {
   ip -o -4 address show up scope global | awk '$2 !~ /^(dmwg|dmv|virbr|lx[cd]br)/ { sub("/.*", "", $4); print "address=" $2, $4 }'

@@ -30,6 +30,11 @@ public final class SshSharing implements AutoCloseable {
 
 	private static final Duration TIME = Duration.ofSeconds(10);
 
+	/**
+	 * ssh refuses a second command beside one of the user's configuration, such as tmux.
+	 */
+	private static final String NO_COMMAND = "-oRemoteCommand=none";
+
 	private final Path parent;
 
 	/** The options for each call of ssh, which is its program and its destination. */
@@ -49,7 +54,7 @@ public final class SshSharing implements AutoCloseable {
 	 */
 	public static List<String> command(Path ssh, List<String> destination) {
 		return Stream
-			.of(List.of(ssh.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15"),
+			.of(List.of(ssh.toString(), "-T", "-o", "ConnectTimeout=20", "-o", "ServerAliveInterval=15", NO_COMMAND),
 					OF_PROCESS.optionsFor(ssh, destination), destination)
 			.flatMap(List::stream)
 			.toList();
@@ -67,7 +72,8 @@ public final class SshSharing implements AutoCloseable {
 				: List.of();
 		if (ssh != null && !options.isEmpty()) {
 			Path script = Files.createDirectory(folder.resolve("bin")).resolve("ssh");
-			Files.writeString(script, "#!/bin/sh\nexec \"$DOCKERMOD_SSH\" " + String.join(" ", options) + " \"$@\"\n");
+			Files.writeString(script,
+					"#!/bin/sh\nexec \"$DOCKERMOD_SSH\" " + NO_COMMAND + " " + String.join(" ", options) + " \"$@\"\n");
 			Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
 			variables.put("DOCKERMOD_SSH", ssh.toAbsolutePath().toString());
 			variables.put("PATH", script.getParent() + ":" + environment.variable("PATH"));

@@ -174,8 +174,10 @@ public final class InstallCommand implements Callable<Integer> {
 		}
 		say("The cluster " + plan.cluster() + " is ready. Next, run this in the folder of a compose file:");
 		say("  " + dockermod + " deploy");
-		if (!this.ingress && !plan.first().facts().isMember()) {
-			say("For domains with HTTPS, first repeat this command with --ingress.");
+		if (!this.ingress && !plan.newcomers().isEmpty()) {
+			say(plan.first().facts().isMember()
+					? "A new server serves no domains: before you point DNS records at it, repeat this command with --ingress."
+					: "For domains with HTTPS, first repeat this command with --ingress.");
 		}
 		return ExitStatus.SUCCESS;
 	}

@@ -103,6 +103,11 @@ final class Planner {
 
 	/** Returns the packages that it lacks. */
 	private List<String> checkNewcomer(Facts server) {
+		if (server.has("unfinished")) {
+			refuse(server,
+					"has packages whose installation has not finished: run 'dpkg --configure -a; apt-get --fix-broken install' there");
+			return List.of();
+		}
 		Requirements requirements = new Requirements(server);
 		requirements.obstacles(this.clientPort, this.nodePort).forEach((obstacle) -> refuse(server, obstacle));
 		for (String port : List.of("80", "443")) {

@@ -40,6 +40,7 @@ class PlannerTests {
 			offer.docker-compose=1.29.2-3 | needs compose 2.26 or later, but apt offers none
 			docker=24.0.2;compose=2.9.0   | needs compose 2.26 or later, but has 2.9.0
 			dockerd=yes                   | has a Docker that does not answer
+			dockerd=yes;unfinished=yes    | has packages whose installation has not finished
 			docker=19.03.15               | runs Docker 19.03.15
 			port.8080=nginx               | has nginx at port 8080
 			port.5701=java                | has java at port 5701
