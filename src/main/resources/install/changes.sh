@@ -19,6 +19,31 @@ install_packages() {
   return 1
 }
 
+upgrade_file=/etc/dockermod/.upgrade
+
+# begin_upgrade ERROR... notes what doctor has found before. Until end_upgrade, each repeat of the command compares with that.
+begin_upgrade() {
+  [ -e "$upgrade_file" ] || printf '%s\n' '# The errors before an upgrade that has not ended well.' "$@" >"$upgrade_file"
+}
+
+pending_upgrade() {
+  [ ! -e "$upgrade_file" ] || cat "$upgrade_file"
+}
+
+end_upgrade() {
+  rm -f "$upgrade_file"
+}
+
+# start_node start|restart
+start_node() {
+  began=$(date +%s)
+  failure=$(systemctl "$1" dockermod 2>&1) && return
+  journalctl --sync
+  reason=$(journalctl --quiet --output cat --priority err --lines 1 --since "@$began" _SYSTEMD_UNIT=dockermod.service)
+  echo "${reason:-$failure}" >&2
+  return 1
+}
+
 # open_ufw INTERFACE TCP-PORTS ADDRESS...
 open_ufw() {
   ports=$(echo "$2" | tr - :)

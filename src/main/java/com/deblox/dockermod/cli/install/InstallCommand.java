@@ -97,7 +97,9 @@ public final class InstallCommand implements Callable<Integer> {
 				return ExitStatus.SUCCESS;
 			}
 			confirm(plan);
-			aftermath = "The command has stopped here. Fix that and repeat it: it goes on with what is left.";
+			aftermath = "The command has stopped here. Fix that and repeat it: it goes on with what is left."
+					+ (plan.steps().stream().anyMatch((step) -> step.facts().isMember() && step.file() != null)
+							? " To roll back, add --package OLD.deb --allow-downgrade." : "");
 			new Installation(plan, servers, command().out(), PATIENCE).run();
 			return finish(plan, servers.all().getFirst());
 		}

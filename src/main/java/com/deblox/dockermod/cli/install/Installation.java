@@ -26,6 +26,9 @@ final class Installation {
 
 	private static final Duration POLL = Duration.ofSeconds(2);
 
+	/** The check of doctor that reads the settings of its own host. */
+	private static final String UNREADABLE_SETTINGS = "settings";
+
 	private final Plan plan;
 
 	private final Servers servers;
@@ -96,17 +99,32 @@ final class Installation {
 		return file != null;
 	}
 
+	/** Also checks a server at which an earlier upgrade has stopped. */
 	private void upgrade(Step step) throws InterruptedException {
-		if (!step.restartsNode()) {
-			await(step, () -> findMissingNode(step));
-			return;
-		}
+		Server server = server(step);
 		// a node that is down cannot tell which errors the cluster had before
-		boolean wasUp = step.facts().findOwnNode().isPresent();
-		Set<String> known = wasUp ? errors(step).keySet() : Set.of();
-		server(step).run("start the node", List.of("systemctl", install(step) ? "start" : "restart", "dockermod"));
-		await(step, () -> findMissingNode(step).or(() -> wasUp ? findNewError(step, known) : Optional.empty()));
-		say(step, "the node is well, with DockerMod " + step.version() + ".");
+		if (step.restartsNode() && step.facts().findOwnNode().isPresent()) {
+			Map<String, String> errors = errors(step);
+			if (errors.containsKey(UNREADABLE_SETTINGS)) {
+				throw new CommandException(ExitStatus.FAILED, server
+						+ " would not start its node again, so correct this first: " + errors.get(UNREADABLE_SETTINGS));
+			}
+			server.run("note its errors", List.of("begin_upgrade"), List.copyOf(errors.keySet()));
+		}
+		List<String> known = server.run("read its errors", List.of("pending_upgrade"))
+			.lines()
+			.map(String::strip)
+			.toList();
+		if (step.restartsNode()) {
+			server.run("start the node with DockerMod " + step.version(),
+					List.of("start_node", install(step) ? "start" : "restart"));
+		}
+		await(step,
+				() -> findMissingNode(step).or(() -> known.isEmpty() ? Optional.empty() : findNewError(step, known)));
+		if (step.restartsNode() || !known.isEmpty()) {
+			server.run("note its upgrade", List.of("end_upgrade"));
+			say(step, "the node is well, with DockerMod " + step.version() + ".");
+		}
 	}
 
 	private void join(Step step) {
@@ -181,7 +199,7 @@ final class Installation {
 		return ListedNode.parse(server(step).run("ask its node", List.of("node", "nodes", "--json")));
 	}
 
-	private Optional<String> findNewError(Step step, Set<String> known) {
+	private Optional<String> findNewError(Step step, List<String> known) {
 		return errors(step).entrySet()
 			.stream()
 			.filter((error) -> !known.contains(error.getKey()))
@@ -196,7 +214,7 @@ final class Installation {
 			.valueStream()
 			.map(Finding::of)
 			.filter((finding) -> finding.severity() == Severity.ERROR)
-			.collect(Collectors.toMap((finding) -> finding.check() + " " + finding.node(), Finding::what,
+			.collect(Collectors.toMap((finding) -> (finding.check() + " " + finding.node()).strip(), Finding::what,
 					(one, other) -> one));
 	}
 

@@ -45,10 +45,12 @@ final class Planner {
 
 	Plan plan(Set<String> reached) {
 		AddressChoice addresses = new AddressChoice(this.servers, reached);
-		List<ListedNode> others = this.first.nodes()
-			.stream()
-			.filter((node) -> this.first.isMember()
-					&& this.servers.stream().noneMatch((server) -> server.hasAddress(node.address())))
+		// the node of the first server can be down
+		List<ListedNode> others = this.servers.stream()
+			.filter((server) -> this.first.isMember() && server.isMember() && !server.nodes().isEmpty())
+			.limit(1)
+			.flatMap((server) -> server.nodes().stream())
+			.filter((node) -> this.servers.stream().noneMatch((server) -> server.hasAddress(node.address())))
 			.toList();
 		List<Step> steps = new ArrayList<>();
 		for (Facts server : this.servers) {

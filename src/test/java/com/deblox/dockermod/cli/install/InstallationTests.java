@@ -74,29 +74,54 @@ class InstallationTests {
 					nodes  | {"nodes": [{"address": "10.0.0.2:8080", "state": "up", "version": "2"}]} | no node that is up at 10.0.0.1
 					doctor | {"findings": [{"severity": "error", "check": "new", "what": "A site"}]}  | A site
 					""")
-	void upgradeStopsAtFirstServerThatIsNotWell(String command, String answer, String reason) throws IOException {
+	void upgradeStopsAtFirstServerThatIsNotWell(String command, String answer, String reason) throws Exception {
 		Files.writeString(this.folder.resolve("2").resolve(command), answer);
+		assertThatThrownBy(this::upgrade).hasMessageContainingAll("2 is not well", reason);
+		assertThatThrownBy(this::upgrade).as("a repeat").hasMessageContainingAll("2 is not well", reason);
+		assertThat(this.folder.resolve("1/upgraded")).exists();
+		assertThat(this.folder.resolve("3/upgraded")).doesNotExist();
+
+		Files.delete(this.folder.resolve("2").resolve(command));
+		upgrade();
+		assertThat(this.folder.resolve("3/upgraded")).exists();
+		assertThat(this.folder.resolve("2/.upgrade")).doesNotExist();
+	}
+
+	@Test
+	void upgradeWhenSettingsAreUnreadableLeavesTheNodeRunning() throws IOException {
+		program("dockermod", """
+				echo '{"findings": [{"severity": "error", "check": "settings", "what": "No YAML"}]}'""");
+		assertThatThrownBy(this::upgrade).hasMessageContainingAll("1 would not start", "No YAML");
+		assertThat(this.folder.resolve("1/upgraded")).doesNotExist();
+	}
+
+	@Test
+	void upgradeWhenNodeDoesNotStartQuotesItsLog() throws IOException {
+		program("systemctl", "exit 1");
+		program("journalctl", "[ $1 = --sync ] || echo Port 8080 is in use");
+		assertThatThrownBy(this::upgrade).hasMessageContainingAll("1: could not start the node", "Port 8080 is in use");
+	}
+
+	private void upgrade() throws IOException, InterruptedException {
 		List<Server> servers = Stream.of("1", "2", "3").map(this::logIn).toList();
-		PackageFile file = new PackageFile(Files.createFile(this.folder.resolve("new.deb")), "2", "amd64", "");
+		PackageFile file = new PackageFile(Files.writeString(this.folder.resolve("new.deb"), ""), "2", "amd64", "");
 		Plan plan = new Planner(new Goal(List.of(file), null, null, false, false, false),
 				servers.stream()
 					.map((server) -> Facts.parse(server.destination(),
 							"""
 									architecture=amd64
 									cluster=shop
-									version=1
+									version=@
 									socket=yes
 									address=eth0 10.0.0.#
-									nodes={"nodes": [{"dockerInstance": "#", "address": "10.0.0.#:8080", "state": "up", "version": "1"}]}
+									nodes={"nodes": [{"dockerInstance": "#", "address": "10.0.0.#:8080", "state": "up", "version": "@"}]}
 									"""
-								.replace("#", server.toString())))
+								.replace("#", server.toString())
+								.replace("@", Files.exists(this.folder.resolve(server + "/upgraded")) ? "2" : "1")))
 					.toList())
 			.plan(Set.of());
-		assertThatThrownBy(new Installation(plan, new Servers(servers),
-				new LinePrinter(OutputStream.nullOutputStream()), Duration.ZERO)::run)
-			.hasMessageContainingAll("2 is not well", reason);
-		assertThat(this.folder.resolve("1/upgraded")).exists();
-		assertThat(this.folder.resolve("3/upgraded")).doesNotExist();
+		new Installation(plan, new Servers(servers), new LinePrinter(OutputStream.nullOutputStream()), Duration.ZERO)
+			.run();
 	}
 
 	@Test

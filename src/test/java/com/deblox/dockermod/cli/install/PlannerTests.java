@@ -111,6 +111,13 @@ class PlannerTests {
 		assertThat(plan.describe(plan.steps().getLast())).endsWith("join the cluster shop");
 	}
 
+	@Test
+	void planWhenFirstNodeIsDownLearnsOfUnnamedNodesFromAnother() {
+		String second = MEMBER + nodes("lost 1.9", "up 1.9", "lost 1.9") + "version=1.9";
+		assertThatThrownBy(() -> plan(server(1, MEMBER), server(2, second)))
+			.hasMessageStartingWith("The node host3 is not up");
+	}
+
 	private static Plan plan(Facts... servers) {
 		return new Planner(GOAL, List.of(servers)).plan(Set.of());
 	}
