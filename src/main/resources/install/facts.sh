@@ -66,6 +66,7 @@ network_facts() {
 node_facts() {
   echo "version=$(version_of dockermod)"
   echo "nodes=$(node nodes --json | tr -d '\n')"
+  [ ! -e /etc/dockermod/cluster.yaml ] || node ingress --quiet | sed 's/^/ingress=/'
   [ ! -e /etc/dockermod/secret ] || echo "identity=$(grep -m 1 . /etc/dockermod/secret | sha256sum | cut -c 1-16)"
   sed -n 's/^  cluster-address: "\(.*\)"/cluster=\1/p; s/^  address: /cluster-address=/p; s/^  port: /client-port=/p
     s/^    port: /node-port=/p' /etc/dockermod/cluster.yaml

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParseResult;
  */
 public record ClusterNotice(Invocation command) {
 
-	static final String START = "Cluster: ";
+	public static final String START = "Cluster: ";
 
 	/** These commands change only the machine on which they run. */
 	private static final Set<String> LOCAL = Set.of("context", "login", "logout");

@@ -66,6 +66,13 @@ record Facts(Destination destination, Map<String, List<String>> values) {
 		return nodes().stream().filter((node) -> node.isUp() && hasAddress(node.address())).findFirst();
 	}
 
+	/** Whether it may serve domains already, which a node that is down cannot tell. */
+	boolean mayServeDomains() {
+		return isMember()
+				&& findOwnNode().map((node) -> this.values.getOrDefault("ingress", List.of()).contains(node.name()))
+					.orElse(true);
+	}
+
 	@Override
 	public String toString() {
 		return this.destination.toString();

@@ -83,6 +83,8 @@ public final class InstallCommand implements Callable<Integer> {
 	public Integer call() throws InterruptedException {
 		checkUsage();
 		List<Destination> destinations = this.logins.stream().map(Destination::parse).distinct().toList();
+		require(destinations.stream().map(Destination::toString).distinct().count() == destinations.size(),
+				"A server has two interfaces in this command: name each server once");
 		Goal goal = new Goal(findPackages(), this.name, this.port, this.ingress, this.preparesOnly,
 				this.allowsDowngrade);
 		String aftermath = "Nothing was changed.";
@@ -203,7 +205,7 @@ public final class InstallCommand implements Callable<Integer> {
 		}
 		else if (addresses.stream().noneMatch(existing::isAt)) {
 			String option = "--node ssh://" + plan.first().facts();
-			say("Your context " + existing + " stays as it is: 'dockermod " + option
+			say("Your context " + existing + " stays as it is. If that is not this cluster, 'dockermod " + option
 					+ " context NAME' creates another.");
 			return option;
 		}

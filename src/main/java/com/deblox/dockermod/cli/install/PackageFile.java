@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.install;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,10 @@ record PackageFile(Path path, String version, String architecture, String libc) 
 			String control = new String(skipTo("control", files).readNBytes(MAX_CONTROL), StandardCharsets.UTF_8);
 			if (!find("^Package: (\\S+)", control).equals("dockermod")) {
 				throw new IOException("it has another program");
+			}
+			ArchiveEntry data = parts.getNextEntry();
+			if (data == null || parts.transferTo(OutputStream.nullOutputStream()) != data.getSize()) {
+				throw new IOException("it is cut off");
 			}
 			return new PackageFile(file, find("^Version: (\\S+)", control), find("^Architecture: (\\S+)", control),
 					find("libc6 \\(>= ([\\d.]+)", control));

@@ -63,6 +63,7 @@ final class Planner {
 			if (server.isMember()) {
 				checkMember(server);
 			}
+			checkIngress(server);
 			PackageFile file = chooseFile(server);
 			try {
 				steps.add(new Step(server, addresses.of(server), packages, file));
@@ -112,17 +113,20 @@ final class Planner {
 		}
 		Requirements requirements = new Requirements(server);
 		requirements.obstacles(this.clientPort, this.nodePort).forEach((obstacle) -> refuse(server, obstacle));
-		for (String port : List.of("80", "443")) {
-			if (this.goal.ingress() && server.has("port." + port)) {
-				refuse(server, "has " + server.get("port." + port) + " at port " + port
-						+ ", which domains need: stop that program, or leave out --ingress");
-			}
-		}
 		// whoever has installed the package by hand may need no deploys there
 		requirements.obstaclesToDeploys()
 			.forEach((obstacle) -> (server.has("version") ? this.warnings : this.refusals)
 				.add(server + " " + obstacle + "."));
 		return requirements.packages();
+	}
+
+	private void checkIngress(Facts server) {
+		for (String port : List.of("80", "443")) {
+			if (this.goal.ingress() && server.has("port." + port) && !server.mayServeDomains()) {
+				refuse(server, "has " + server.get("port." + port) + " at port " + port
+						+ ", which domains need: stop that program, or leave out --ingress");
+			}
+		}
 	}
 
 	private void checkMember(Facts server) {

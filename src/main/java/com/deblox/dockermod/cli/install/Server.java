@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.SshSharing;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
@@ -208,6 +209,7 @@ public final class Server {
 	private static String reason(ProgramRun run) {
 		return run.timedOut() ? "no answer within " + TIMEOUT.toMinutes() + " minutes"
 				: (run.errors().isBlank() ? ownOutput(run) : run.errors().strip()).lines()
+					.filter((line) -> !line.startsWith(ClusterNotice.START))
 					.map(CliJson::printable)
 					.collect(Collectors.joining("\n"));
 	}

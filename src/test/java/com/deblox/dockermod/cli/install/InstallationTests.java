@@ -1,21 +1,29 @@
 package com.deblox.dockermod.cli.install;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.install.Plan.Goal;
 import com.deblox.dockermod.cli.output.LinePrinter;
+import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
+import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -144,6 +152,7 @@ class InstallationTests {
 			1 root@c:2222              | 1 | root@c:2222: could not log in with ssh: No route
 			-- -oProxyCommand=x        | 2 | is not a server
 			1=eth;0                    | 2 | is not a server
+			1 1=eth0                   | 2 | name each server once
 			1 --context other          | 2 | leave out --context
 			1 --package pom.xml        | 2 | cannot be read as a package
 			1 --package docs           | 2 | has no dockermod_*.deb
@@ -154,6 +163,30 @@ class InstallationTests {
 				("cluster install " + words).split(" ", -1));
 		assertThat(result.err()).contains(reason);
 		assertThat(result.status()).isEqualTo(status);
+	}
+
+	@Test
+	void packageWhenCutOffIsRefused() throws IOException {
+		ByteArrayOutputStream control = new ByteArrayOutputStream();
+		try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(control))) {
+			byte[] text = "Package: dockermod\nVersion: 2\n".getBytes(StandardCharsets.UTF_8);
+			TarArchiveEntry entry = new TarArchiveEntry("./control");
+			entry.setSize(text.length);
+			tar.putArchiveEntry(entry);
+			tar.write(text);
+			tar.closeArchiveEntry();
+		}
+		Path file = this.folder.resolve("dockermod.deb");
+		try (ArArchiveOutputStream parts = new ArArchiveOutputStream(Files.newOutputStream(file))) {
+			for (String name : List.of("control.tar.gz", "data.tar.gz")) {
+				parts.putArchiveEntry(new ArArchiveEntry(name, control.size()));
+				control.writeTo(parts);
+				parts.closeArchiveEntry();
+			}
+		}
+		assertThat(PackageFile.findNewest(List.of(file))).extracting(PackageFile::version).containsExactly("2");
+		Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 10));
+		assertThatThrownBy(() -> PackageFile.findNewest(List.of(file))).hasMessageContaining(file + " cannot be read");
 	}
 
 	private Server logIn(String host) {

@@ -118,6 +118,16 @@ class PlannerTests {
 			.hasMessageStartingWith("The node host3 is not up");
 	}
 
+	@Test
+	void planWhenMemberHasPortOfDomainsRefusesUnlessItServesThem() {
+		Goal ingress = new Goal(GOAL.files(), null, null, true, false, false);
+		String member = MEMBER + nodes("up 2.0.0") + "port.80=other;";
+		assertThatThrownBy(() -> new Planner(ingress, List.of(server(1, member))).plan(Set.of()))
+			.hasMessageStartingWith("host1 has other at port 80");
+		assertThat(new Planner(ingress, List.of(server(1, member + "ingress=host1"))).plan(Set.of()).steps())
+			.hasSize(1);
+	}
+
 	private static Plan plan(Facts... servers) {
 		return new Planner(GOAL, List.of(servers)).plan(Set.of());
 	}
