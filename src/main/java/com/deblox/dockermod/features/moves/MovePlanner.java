@@ -89,9 +89,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		DiskSurvey there = DiskSurvey.of(target, new DiskSurvey.Question(
 				here.entries().keySet().stream().filter((name) -> name.startsWith("/")).toList(), 0));
 		List<MovedFolder> chosen = folders.choose(here, there, node);
-		StayingTaskData tasks = new StayingTaskData(
-				project.isEmpty() ? List.of() : this.files.taskMounts(order.name(), selection.owner(), source.name()),
-				this.isShared);
+		StayingTaskData tasks = tasksOf(selection, project, source);
 		MoveOrder.checkMatched(tasks.withoutOwn(folders.unmatched(source, selection)), order.name());
 		warnings.addAll(tasks.check(selection, chosen, source));
 		RemapCheck.of(source).checkMove(RemapCheck.of(target), selection.containers(), chosen);
@@ -100,11 +98,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 
 		List<NetworkDetails> networks = networks(selection, project, source, node);
 		warnings.addAll(warnings(selection, chosen, folders.left(), networks, node));
-		List<String> missing = new ArrayList<>(folders.missing());
-		if (selection.isProject() && selection.containers().isEmpty()
-				&& !this.files.hasOnlyJobs(order.name(), selection.owner(), source.name())) {
-			missing.add(MoveSelection.withoutContainers(order.name()));
-		}
+		List<String> missing = findMissing(selection, folders, source);
 		List<MountReport> mounts = MountReport.list(source.name(), selection,
 				selection.copiedVolumes().stream().collect(Collectors.toMap((name) -> name, HostVolumes::tree)),
 				folders, missing::add);
@@ -120,6 +114,22 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 				places(selection, project, networks, target));
 		return new MovePlan(journal, selection, home, startsFirst(selection, journal), networks, here, staying,
 				folders.left(), mounts, warnings, missing.isEmpty());
+	}
+
+	private StayingTaskData tasksOf(MoveSelection selection, String project, DataHost source) {
+		return new StayingTaskData(
+				project.isEmpty() ? List.of()
+						: this.files.taskMounts(selection.order().name(), selection.owner(), source.name()),
+				this.isShared);
+	}
+
+	private List<String> findMissing(MoveSelection selection, FolderSelector folders, DataHost source) {
+		List<String> missing = new ArrayList<>(folders.missing());
+		if (selection.isProject() && selection.containers().isEmpty()
+				&& !this.files.hasOnlyJobs(selection.order().name(), selection.owner(), source.name())) {
+			missing.add(MoveSelection.withoutContainers(selection.order().name()));
+		}
+		return missing;
 	}
 
 	/**
