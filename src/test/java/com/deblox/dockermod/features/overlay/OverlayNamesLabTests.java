@@ -147,7 +147,7 @@ class OverlayNamesLabTests extends LabTests {
 		serve("foreign", "node1", "--network proxy --network-alias db -l com.docker.compose.service=db");
 		serve("app", "node1", "--network blog --network proxy");
 		await(30).untilAsserted(() -> assertThat(docker("run --rm --network name=blog,alias=db busybox true"))
-			.contains("name db is new in the network blog", "such as app"));
+			.contains("name db is new in the spread network blog", "such as app"));
 		String id = docker("create --network blog --network proxy -e constraint:node==node1 busybox true");
 		// the state in which a node that dies can leave it
 		String daemon = lab.engineSocket("node1");
