@@ -42,6 +42,11 @@
 		<error-prone.version>2.52.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
+		<!-- newer patches than Spring Boot's; remove each one when Spring Boot has caught up -->
+		<httpclient5.version>5.6.6</httpclient5.version>
+		<jackson-bom.version>3.1.10</jackson-bom.version>
+		<jackson-2-bom.version>2.21.10</jackson-2-bom.version>
+		<logback.version>1.6.10</logback.version>
 		<!-- -Dpackage.skip leaves out the Debian package -->
 		<package.skip>false</package.skip>
 		<!-- -Dpage.skip leaves out the web UI, which needs Node.js to be built -->
