@@ -13,7 +13,9 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     // each tiny script costs a request, and compresses badly
-    rollupOptions: { output: { experimentalMinChunkSize: 10_000 } },
+    rollupOptions: {
+      output: { experimentalMinChunkSize: 10_000, manualChunks: (id) => (id.includes('/@lucide/') ? 'icons' : undefined) },
+    },
   },
   worker: { format: 'es' },
   server: {
