@@ -207,7 +207,10 @@ public final class ProjectCatalog {
 			.toList();
 	}
 
-	/** Whether the project of which a host has a part has a scheduled service. */
+	/**
+	 * Whether the project of which a host has a part has a scheduled service, also one
+	 * that never runs.
+	 */
 	public boolean hasSchedules(String name, String owner, NodeName host) {
 		return lastDeploy(name, owner, host).anyMatch((last) -> !last.schedules().isEmpty());
 	}
@@ -222,7 +225,8 @@ public final class ProjectCatalog {
 	}
 
 	/**
-	 * Returns the schedules of all projects, by their services. It answers from memory.
+	 * Returns the active schedules of all projects, by their services. It answers from
+	 * memory.
 	 */
 	public Map<ProjectId, Map<String, Schedule>> schedules() {
 		return this.history.all()

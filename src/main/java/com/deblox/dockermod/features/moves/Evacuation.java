@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -52,7 +54,10 @@ public final class Evacuation {
 
 	private final ContainerIndex index;
 
-	Evacuation(Moves moves, DataHosts hosts, ContainerIndex index) {
+	private final ProjectCatalog catalog;
+
+	Evacuation(Moves moves, DataHosts hosts, ContainerIndex index, ProjectCatalog catalog) {
+		this.catalog = catalog;
 		this.index = index;
 		this.moves = moves;
 		this.hosts = hosts;
@@ -134,8 +139,13 @@ public final class Evacuation {
 			.filter((volume) -> !HostVolumes.isShared(volume) && !HostVolumes.isOfMove(volume)
 					&& !DockerFormat.isId(volume.name()) && !used.contains(volume.name()))
 			.map((volume) -> order(volume, MoveOrder.VOLUME, host.name()));
+		Stream<MoveOrder> ofJobs = this.catalog.withOnlyJobs()
+			.stream()
+			.filter((project) -> project.node().equals(host.name().value()))
+			.map((project) -> project(project.name(), project.owner(), host.name()));
 		return Stream.concat(ofParts,
-				Stream.concat(ofContainers, ofVolumes)
+				Stream.of(ofContainers, ofVolumes, ofJobs)
+					.flatMap(Function.identity())
 					.distinct()
 					.sorted(Comparator.comparing((order) -> !order.kind().equals(MoveOrder.PROJECT))));
 	}
@@ -152,8 +162,11 @@ public final class Evacuation {
 
 	static MoveOrder order(DockerObject object, String kind, NodeName node) {
 		String project = object.label(Labels.PROJECT);
-		return project.isEmpty() ? single(object, kind, node) : new MoveOrder(MoveOrder.PROJECT, project,
-				DataHost.owner(object), null, node.value(), List.of(), false);
+		return project.isEmpty() ? single(object, kind, node) : project(project, DataHost.owner(object), node);
+	}
+
+	private static MoveOrder project(String name, String owner, NodeName node) {
+		return new MoveOrder(MoveOrder.PROJECT, name, owner, null, node.value(), List.of(), false);
 	}
 
 	/**

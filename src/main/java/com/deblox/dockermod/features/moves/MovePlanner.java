@@ -60,7 +60,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 	 */
 	MovePlan plan(MoveOrder order, Caller caller, RequestContext context, Consumer<MoveSelection> whenSelected) {
 		DataHost source = this.hosts.self(context);
-		MoveSelection selection = MoveSelection.of(source, order);
+		MoveSelection selection = MoveSelection.of(source, order).checkFound(source, this.files);
 		whenSelected.accept(selection);
 		selection.checkMovable();
 		selection.containers().forEach((container) -> checkNetworks(container, source));
@@ -125,8 +125,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 
 	private List<String> findMissing(MoveSelection selection, FolderSelector folders, DataHost source) {
 		List<String> missing = new ArrayList<>(folders.missing());
-		if (selection.isProject() && selection.containers().isEmpty()
-				&& !this.files.hasOnlyJobs(selection.order().name(), selection.owner(), source.name())) {
+		if (selection.isProject() && selection.containers().isEmpty() && !selection.hasOnlyJobs(source, this.files)) {
 			missing.add(MoveSelection.withoutContainers(selection.order().name()));
 		}
 		return missing;

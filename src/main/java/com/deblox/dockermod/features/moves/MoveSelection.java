@@ -26,6 +26,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Sharing;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostPaths;
@@ -47,8 +48,9 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	/** The most containers of one move, because its journal must fit into one label. */
 	private static final int MOST = 200;
 
+	/** Selects the objects of a move. It can be empty. */
 	static MoveSelection of(DataHost source, MoveOrder order) {
-		return of(source, order, BridgeNetworks.of(source), false).checkFound(source);
+		return of(source, order, BridgeNetworks.of(source), false);
 	}
 
 	/**
@@ -86,12 +88,17 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		return selection;
 	}
 
-	public MoveSelection checkFound(DataHost source) {
-		if (this.containers.isEmpty() && this.volumes.isEmpty()) {
+	/** Refuses an empty selection, unless it is a project that has only jobs. */
+	public MoveSelection checkFound(DataHost source, ProjectCatalog catalog) {
+		if (this.containers.isEmpty() && this.volumes.isEmpty() && !hasOnlyJobs(source, catalog)) {
 			throw new EngineException(ErrorCode.NOT_FOUND, source.name(),
 					source.name() + " has no " + this.order.kind() + " " + this.order.name());
 		}
 		return this;
+	}
+
+	boolean hasOnlyJobs(DataHost source, ProjectCatalog catalog) {
+		return isProject() && catalog.hasOnlyJobs(this.order.name(), owner(), source.name());
 	}
 
 	private boolean isNamed(DockerObject object, String kind) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +26,17 @@ import org.jspecify.annotations.Nullable;
  * @param containers the containers with the label of the project
  * @param volumes the volumes with this label
  * @param namesakes the containers whose own name is that name
+ * @param withJobs the projects of that name that have only jobs
  */
-record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes, List<ContainerEntry> namesakes) {
+record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes, List<ContainerEntry> namesakes,
+		List<ProjectId> withJobs) {
 
 	/**
 	 * Looks up the name of an order.
 	 * @param node the only node of interest, or {@code null} for all
 	 */
-	static NameMatches of(MoveOrder order, @Nullable NodeName node, ContainerIndex containers,
-			ResourceIndex resources) {
+	static NameMatches of(MoveOrder order, @Nullable NodeName node, ContainerIndex containers, ResourceIndex resources,
+			List<ProjectId> withJobs) {
 		String name = order.name();
 		return new NameMatches(
 				containers.all()
@@ -45,7 +49,10 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 							&& isOn(volume.node(), node))
 					.toList(),
 				order.kind().equals(MoveOrder.PROJECT) ? List.of()
-						: containers.byName(name).stream().filter((entry) -> isOn(entry.node(), node)).toList());
+						: containers.byName(name).stream().filter((entry) -> isOn(entry.node(), node)).toList(),
+				withJobs.stream()
+					.filter((project) -> project.name().equals(name) && isOn(new NodeName(project.node()), node))
+					.toList());
 	}
 
 	private static boolean isOn(NodeName node, @Nullable NodeName wanted) {
@@ -84,6 +91,7 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 						.map((volume) -> orEmpty(volume.owner()))
 						.filter((owner) -> !(isLent && owner.isEmpty())))
 			.collect(Collectors.toCollection(TreeSet::new));
+		this.withJobs.forEach((project) -> owners.add(project.owner()));
 		if (!owners.isEmpty()) {
 			this.namesakes.forEach((entry) -> owners.add(orEmpty(entry.owner())));
 		}
@@ -96,13 +104,16 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 				: new NameMatches(
 						this.containers.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList(),
 						this.volumes.stream().filter((volume) -> owner.equals(orEmpty(volume.owner()))).toList(),
-						this.namesakes.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList());
+						this.namesakes.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList(),
+						this.withJobs.stream().filter((project) -> owner.equals(project.owner())).toList());
 	}
 
-	/** Returns the nodes with containers or volumes of the project, sorted. */
+	/** Returns the nodes with containers, volumes or jobs of the project, sorted. */
 	Set<NodeName> nodes() {
 		return Stream
-			.concat(this.containers.stream().map(ContainerEntry::node), this.volumes.stream().map(ResourceEntry::node))
+			.of(this.containers.stream().map(ContainerEntry::node), this.volumes.stream().map(ResourceEntry::node),
+					this.withJobs.stream().map((project) -> new NodeName(project.node())))
+			.flatMap(Function.identity())
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 

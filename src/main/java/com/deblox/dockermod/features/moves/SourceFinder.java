@@ -21,7 +21,9 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +32,8 @@ import tools.jackson.databind.JsonNode;
  * Finds the node that has the project, the container or the volume that a client wants to
  * move or to back up.
  */
-public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources) {
+public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources,
+		ProjectCatalog catalog) {
 
 	private static final Duration TIME = Duration.ofSeconds(30);
 
@@ -43,9 +46,15 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 		if (sent.kind().equals(MoveOrder.CONTAINER)) {
 			return container(sent, from, context);
 		}
-		NameMatches matches = NameMatches.of(sent, from, this.containers, this.resources);
+		NameMatches matches = match(sent, from);
 		MoveOrder order = matches.settle(sent);
 		NameMatches ofOwner = matches.only(order.owner());
+		if (ofOwner.containers().isEmpty() && ofOwner.withJobs().size() == 1) {
+			// nothing on the host may show the owner
+			ProjectId project = ofOwner.withJobs().getFirst();
+			return new Found(new NodeName(project.node()),
+					order.of(MoveOrder.PROJECT, order.name()).withOwner(project.owner()), true);
+		}
 		if (!ofOwner.nodes().isEmpty() || order.kind().equals(MoveOrder.PROJECT)) {
 			return one(order.of(MoveOrder.PROJECT, order.name()), (from != null) ? Set.of(from) : ofOwner.nodes());
 		}
@@ -61,7 +70,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	 */
 	public List<Found> findAll(MoveOrder sent, RequestContext context) {
 		if (sent.from() == null && !List.of(MoveOrder.CONTAINER, MoveOrder.VOLUME).contains(sent.kind())) {
-			NameMatches matches = NameMatches.of(sent, null, this.containers, this.resources);
+			NameMatches matches = match(sent, null);
 			MoveOrder order = matches.settle(sent).of(MoveOrder.PROJECT, sent.name());
 			NameMatches ofOwner = matches.only(order.owner());
 			Set<NodeName> nodes = nodesOfBackup(order.name(), ofOwner);
@@ -70,6 +79,10 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 			}
 		}
 		return List.of(find(sent, context));
+	}
+
+	private NameMatches match(MoveOrder order, @Nullable NodeName node) {
+		return NameMatches.of(order, node, this.containers, this.resources, this.catalog.withOnlyJobs());
 	}
 
 	/**
@@ -127,8 +140,14 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	 * What a name has turned out to be, and its node.
 	 *
 	 * @param order the order, with the kind and the name that the object has there
+	 * @param hasOnlyJobs whether it is a project with jobs and no container, at its home
 	 */
-	public record Found(NodeName node, MoveOrder order) {
+	public record Found(NodeName node, MoveOrder order, boolean hasOnlyJobs) {
+
+		Found(NodeName node, MoveOrder order) {
+			this(node, order, false);
+		}
+
 	}
 
 }

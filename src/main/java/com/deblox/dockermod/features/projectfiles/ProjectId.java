@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.projectfiles;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
@@ -32,6 +33,11 @@ public record ProjectId(String name, String owner, String node) {
 
 	public static String ownerOf(Caller caller) {
 		return caller.isAdmin() ? "" : caller.defaultOwner();
+	}
+
+	/** Returns its owner and name, as the index of containers writes them. */
+	public String inIndex() {
+		return ContainerEntry.project(this.name, this.owner.isEmpty() ? null : this.owner);
 	}
 
 	public String key() {

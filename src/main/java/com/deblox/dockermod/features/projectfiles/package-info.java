@@ -13,7 +13,7 @@
  * rollback takes back.
  */
 @ApplicationModule(id = "projectfiles",
-		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "labels", "linux",
+		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "index", "labels", "linux",
 				"membership", "replication", "routing", "settings", "web", "helpers", "snapshots", "secrets", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.projectfiles;

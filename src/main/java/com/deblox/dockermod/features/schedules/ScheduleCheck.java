@@ -35,7 +35,7 @@ record ScheduleCheck(Nodes nodes, Clock clock) implements FeatureCheck {
 	@Override
 	public void checkPlan(Planned deploy) {
 		ComposeModel model = deploy.model();
-		Map<String, Schedule> schedules = Schedule.allOf(model, Map.of(), 0);
+		Map<String, Schedule> schedules = activeIn(model);
 		if (schedules.size() > MOST_OF_PROJECT) {
 			throw BadRequests.badRequest("The project has more than " + MOST_OF_PROJECT + " schedules: split it");
 		}
@@ -46,6 +46,10 @@ record ScheduleCheck(Nodes nodes, Clock clock) implements FeatureCheck {
 			this.nodes.all()
 				.forEach((node) -> node.require(Capability.SCHEDULES, "would start a scheduled service at once"));
 		}
+	}
+
+	private static Map<String, Schedule> activeIn(ComposeModel model) {
+		return Schedule.active(Schedule.allOf(model, Map.of(), 0));
 	}
 
 	private static void check(ComposeService service, ComposeModel model) {
@@ -67,9 +71,8 @@ record ScheduleCheck(Nodes nodes, Clock clock) implements FeatureCheck {
 	@Override
 	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
 			Consumer<String> output) {
-		Schedule.allOf(deploy.model(), Map.of(), 0)
-			.forEach((service, schedule) -> output
-				.accept("The next run of " + service + " is on " + TIME.format(findNext(service, schedule)) + "."));
+		activeIn(deploy.model()).forEach((service, schedule) -> output
+			.accept("The next run of " + service + " is on " + TIME.format(findNext(service, schedule)) + "."));
 		return List.of();
 	}
 

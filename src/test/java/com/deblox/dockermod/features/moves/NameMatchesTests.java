@@ -6,6 +6,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,7 +27,8 @@ class NameMatchesTests {
 
 	@Test
 	void nameOfSeveralOwnersNeedsTheOwner() {
-		NameMatches all = new NameMatches(List.of(BOBS), List.of(ADAS), List.of(IndexFixtures.entry("2", "c", "shop")));
+		NameMatches all = new NameMatches(List.of(BOBS), List.of(ADAS), List.of(IndexFixtures.entry("2", "c", "shop")),
+				List.of());
 
 		assertThatThrownBy(() -> all.settle(SHOP)).hasMessageContaining("the administrators, ada, bob");
 		assertThat(all.settle(SHOP.withOwner("bob")).owner()).isEqualTo("bob");
@@ -35,8 +37,17 @@ class NameMatchesTests {
 	}
 
 	@Test
+	void projectWithOnlyJobsIsOneMoreMeaning() {
+		NameMatches all = new NameMatches(List.of(BOBS), List.of(), List.of(),
+				List.of(new ProjectId("shop", "ada", "b")));
+
+		assertThatThrownBy(() -> all.settle(SHOP)).hasMessageContaining("ada, bob");
+		assertThat(all.only("ada").nodes()).containsExactly(new NodeName("b"));
+	}
+
+	@Test
 	void onlyOwnerIsNotSentToNodesThatMayBeOlder() {
-		NameMatches all = new NameMatches(List.of(BOBS), List.of(), List.of());
+		NameMatches all = new NameMatches(List.of(BOBS), List.of(), List.of(), List.of());
 
 		assertThat(all.settle(SHOP.withOwner("bob")).toJson().has("owner")).isFalse();
 		assertThat(all.settle(SHOP.withOwner("ada")).owner()).isEqualTo("ada");
@@ -47,7 +58,8 @@ class NameMatchesTests {
 		ContainerEntry mounts = new ContainerEntry("1", BOBS.node(), BOBS.names(), "alpine", "running", null, null, 0,
 				BOBS.labels(), 1, List.of(), List.of("shop_data"));
 
-		assertThat(new NameMatches(List.of(mounts), List.of(IndexFixtures.volume("shop_data", "a", "shop")), List.of())
+		assertThat(new NameMatches(List.of(mounts), List.of(IndexFixtures.volume("shop_data", "a", "shop")), List.of(),
+				List.of())
 			.settle(SHOP)).isEqualTo(SHOP);
 	}
 

@@ -117,8 +117,13 @@ class OneNightLabTests extends LabTests {
 			dockermod("move cron node3");
 			assertThat(dockermod("status -p cron")).contains("@yearly");
 			assertThat(MoveLab.onDaemon("node3", "run --rm -v cron_state:/s busybox ls /s")).isEqualTo("monday");
+			dockermod("move ping node1");
+			assertThat(dockermod("nodes drain node1 --move")).contains("ping");
+			assertThat(dockermod("status -p ping")).contains("@yearly").doesNotContain("node1");
+			assertThat(dockermod("run -p ping job echo pong")).contains("pong");
 		}
 		finally {
+			Dockermod.run(node1, "nodes", "undrain", "node1");
 			List.of("cron", "ping")
 				.forEach((name) -> Dockermod.run(node1, "projects", "purge", "-p", name, "--volumes", "--yes"));
 		}

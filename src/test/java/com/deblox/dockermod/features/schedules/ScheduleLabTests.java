@@ -104,10 +104,7 @@ class ScheduleLabTests extends LabTests {
 		// a run can be in the way
 		await(60).untilAsserted(() -> shop().run("move", "shop", "node2"));
 		assertThat(runs().path("schedules").findValuesAsString("next")).hasSize(1);
-		shop().run("backup", "shop", "--live", "-o", archive);
-		assertThat(Http.JSON.readTree(Lab.execute(List.of("tar", "-xOf", archive, "manifest.json")))
-			.path("format")
-			.asInt()).as("a format that older nodes refuse").isEqualTo(5);
+		backUpInFormatThatOlderNodesRefuse(archive);
 		shop().run("restore", archive, "--as", "copy");
 		assertThat(DeployLab.names()).filteredOn((name) -> name.startsWith("copy")).containsExactly("copy-web-1");
 		assertThat(node1.send("GET", "/cluster/projects/copy/runs").json().path("schedules").valueStream()).isEmpty();
@@ -116,6 +113,25 @@ class ScheduleLabTests extends LabTests {
 		lab.engines().forEach((engine) -> engine.delete("/images/shop-count?force=1"));
 		new DeployLab(this.folder, node3).run("restore", archive, "node3", "--start");
 		awaitRun("count", "succeeded", "node3");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void olderNodesRefuseTheBackupOfAJobThatNeverRuns() throws IOException {
+		write("""
+				  wipe: {image: busybox, volumes: ['data:/data'], labels: {dockermod.schedule: never}}
+				volumes: {data: }
+				""");
+		shop().deploy("--from-checkout", "--on", "node1");
+		assertThat(runs().path("schedules").valueStream()).isEmpty();
+		backUpInFormatThatOlderNodesRefuse(this.folder.resolve("shop.tar").toString());
+	}
+
+	private void backUpInFormatThatOlderNodesRefuse(String archive) {
+		shop().run("backup", "shop", "--live", "-o", archive);
+		assertThat(Http.JSON.readTree(Lab.execute(List.of("tar", "-xOf", archive, "manifest.json")))
+			.path("format")
+			.asInt()).isEqualTo(5);
 	}
 
 	@Test

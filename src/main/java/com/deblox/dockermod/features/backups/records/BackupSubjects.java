@@ -49,7 +49,6 @@ import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MoveOrder;
-import com.deblox.dockermod.features.moves.SourceFinder;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -90,7 +89,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 					this.catalog.withOnlyJobs()
 						.stream()
 						.filter((project) -> isWanted.test(project.name()))
-						.map(BackupSubjects::inIndex))
+						.map(ProjectId::inIndex))
 			.filter((project) -> !project.isEmpty())
 			.distinct()
 			.sorted()
@@ -107,7 +106,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 		if (all.isEmpty()) {
 			List<ProjectId> homes = this.catalog.withOnlyJobs()
 				.stream()
-				.filter((one) -> inIndex(one).equals(project))
+				.filter((one) -> one.inIndex().equals(project))
 				.toList();
 			return homes.stream()
 				.map((one) -> new Found(new BackupSubject(MoveOrder.PROJECT, one.name(), one.owner(),
@@ -125,21 +124,6 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			.map((part) -> new Found(new BackupSubject(MoveOrder.PROJECT, name,
 					Objects.requireNonNullElse(all.getFirst().owner(), ""), part.getKey()),
 					part.getValue().getFirst().home(), part.getValue()));
-	}
-
-	private static String inIndex(ProjectId project) {
-		return ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());
-	}
-
-	/**
-	 * Finds the home of a project that has jobs and no container, and completes the
-	 * order. Nothing on a host may show that it exists.
-	 */
-	public Optional<SourceFinder.Found> findHomeOfJobs(MoveOrder order) {
-		return Optional.ofNullable(find(order))
-			.filter((found) -> found.subject().isProject() && found.containers().isEmpty())
-			.map((found) -> new SourceFinder.Found(found.home(),
-					order.of(MoveOrder.PROJECT, order.name()).withOwner(found.subject().owner())));
 	}
 
 	private static boolean runsNode(@Nullable ContainerEntry container) {
@@ -222,6 +206,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 		Map<NodeName, JsonNode> volumes = ask(DockerPath.of("volumes"), context);
 		Map<NodeName, JsonNode> rows = ask(DockerPath.of("containers", "json").with("all", 1), context);
 		Set<String> shared = new HashSet<>();
+		List<ProjectId> withJobs = this.catalog.withOnlyJobs();
 		for (Node node : registeredNodes()) {
 			JsonNode listed = volumes.get(node.name());
 			JsonNode mounting = rows.get(node.name());
@@ -243,7 +228,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			taken.addAll(leftVolumes(node.name(), ContainerSummary.allOf(mounting)));
 			VolumeDetails.allOf(listed)
 				.stream()
-				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume, node.name())
+				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume, node.name(), withJobs)
 						&& (!HostVolumes.isShared(volume)
 								|| shared.add(volume.name() + " " + VolumeStorage.of(volume.json()))))
 				.map(VolumeDetails::name)
@@ -281,14 +266,13 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			.anyMatch((path) -> !HostPaths.isOfHost(path) && !HostPaths.isOfSystem(path));
 	}
 
-	private boolean isOutside(VolumeDetails volume, NodeName host) {
+	private boolean isOutside(VolumeDetails volume, NodeName host, List<ProjectId> withJobs) {
 		String project = volume.label(Labels.PROJECT);
 		String indexed = ContainerEntry.project(project, volume.owner().isEmpty() ? null : volume.owner());
 		return OF_NODES.stream().noneMatch(volume::hasLabel) && !HostVolumes.hasProjectFiles(volume)
 				&& !volume.option("type").equals("tmpfs")
-				&& (project.isEmpty() || (this.containers.byProject(indexed).isEmpty() && this.catalog.withOnlyJobs()
-					.stream()
-					.noneMatch((one) -> inIndex(one).equals(indexed) && one.node().equals(host.value()))));
+				&& (project.isEmpty() || (this.containers.byProject(indexed).isEmpty() && withJobs.stream()
+					.noneMatch((one) -> one.inIndex().equals(indexed) && one.node().equals(host.value()))));
 	}
 
 	private Map<NodeName, JsonNode> ask(DockerPath path, RequestContext context) {

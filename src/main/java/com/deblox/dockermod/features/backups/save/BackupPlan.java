@@ -68,10 +68,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 
 	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files) {
 		List<String> errors = new ArrayList<>();
-		MoveSelection all = MoveSelection.ofBackup(self, order);
-		if (!all.isProject() || !files.hasOnlyJobs(order.name(), all.owner(), self.name())) {
-			all.checkFound(self);
-		}
+		MoveSelection all = MoveSelection.ofBackup(self, order).checkFound(self, files);
 		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> BackupLabels.read(Labels.BACKUP_LEAVE, one, self),
 				new ForeignDatabases(all, self).find(), errors::add);
 		MoveSelection selection = left.rest();

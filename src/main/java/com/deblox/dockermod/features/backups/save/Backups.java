@@ -266,7 +266,7 @@ public final class Backups {
 		if (order.to() != null) {
 			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
 		}
-		return this.subjects.findHomeOfJobs(order).map(List::of).orElseGet(() -> this.sources.findAll(order, context));
+		return this.sources.findAll(order, context);
 	}
 
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
@@ -294,7 +294,7 @@ public final class Backups {
 		MoveOrder subject = found.getFirst().order();
 		if (subject.kind().equals(MoveOrder.PROJECT)
 				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)
-				&& this.subjects.findHomeOfJobs(subject).isEmpty()) {
+				&& !found.getFirst().hasOnlyJobs()) {
 			errors.add(MoveSelection.withoutContainers(subject.name()));
 		}
 		for (TaskMount mount : this.expected.findUnsavedOfTasks(subject, plans)) {

@@ -69,7 +69,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 
 	/** Returns the other homes at which a project's name has containers or volumes. */
 	public Set<String> otherHomes(ProjectId project) {
-		String name = ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());
+		String name = project.inIndex();
 		return Stream
 			.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream().filter(this::isKnown))
 			.map(NodeName::value)

@@ -52,8 +52,7 @@ public record UnspreadServices(DeployHistory history, Nodes nodes, ContainerInde
 
 	private Optional<Problem> find(Deploy last) {
 		ProjectId project = last.project();
-		Map<String, List<ContainerEntry>> services = this.index
-			.byProject(ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner()))
+		Map<String, List<ContainerEntry>> services = this.index.byProject(project.inIndex())
 			.stream()
 			.filter((one) -> one.isRunning() && one.home().value().equals(project.node()) && isFree(one))
 			.collect(Collectors.groupingBy((one) -> one.labels().getOrDefault(Labels.SERVICE, ""), TreeMap::new,

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The schedule of a service, as a deploy stores it. Other versions read these names.
  *
- * @param cron the value of its label
+ * @param cron the value of its label, or {@code never} after the removal of its project
  * @param timeout a duration as in compose, or an empty string
  * @param failsOver whether another host stands in for a lost home
  * @param standalone whether its project has no service that keeps running
@@ -36,13 +36,25 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 			String cron = service.label(Labels.SCHEDULE).strip();
 			String zone = service.labels().getOrDefault(Labels.SCHEDULE_ZONE, "UTC");
 			Schedule had = before.get(service.name());
-			if (!cron.equals(NEVER)) {
-				all.put(service.name(),
-						new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), failsOver(service), standalone,
-								(had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now));
-			}
+			all.put(service.name(), new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), failsOver(service),
+					standalone, (had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now));
 		});
 		return all;
+	}
+
+	/** Leaves out the schedules that start no run. */
+	public static Map<String, Schedule> active(Map<String, Schedule> all) {
+		Map<String, Schedule> active = new TreeMap<>(all);
+		active.values().removeIf((schedule) -> schedule.cron.equals(NEVER));
+		return active;
+	}
+
+	/** Returns the schedules of the same services, which start no more runs. */
+	public static Map<String, Schedule> ended(Map<String, Schedule> all) {
+		Map<String, Schedule> ended = new TreeMap<>(all);
+		ended.replaceAll(
+				(service, one) -> new Schedule(NEVER, one.zone, one.timeout, one.failsOver, one.standalone, one.since));
+		return ended;
 	}
 
 	private static boolean failsOver(ComposeService service) {

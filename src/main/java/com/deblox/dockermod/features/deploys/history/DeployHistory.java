@@ -62,17 +62,17 @@ public final class DeployHistory {
 			.toList();
 	}
 
-	/** Returns the schedules of a project's last deploy, by their services. */
+	/** Returns the active schedules of a project's last deploy, by their services. */
 	public Map<String, Schedule> schedules(ProjectId project) {
-		return of(project).stream().findFirst().map(Deploy::schedules).orElse(Map.of());
+		return of(project).stream().findFirst().map(Deploy::schedules).map(Schedule::active).orElse(Map.of());
 	}
 
 	/** Ends the schedules of a project until its next deploy. */
 	public void endSchedules(ProjectId project) {
 		of(project).stream()
 			.limit(1)
-			.filter((last) -> !last.schedules().isEmpty())
-			.forEach((last) -> put(last.withSchedules(Map.of())));
+			.filter((last) -> !Schedule.active(last.schedules()).isEmpty())
+			.forEach((last) -> put(last.withSchedules(Schedule.ended(last.schedules()))));
 	}
 
 	/** Finds a successful deploy. */

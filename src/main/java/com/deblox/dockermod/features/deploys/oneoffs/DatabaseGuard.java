@@ -96,8 +96,7 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 
 	/** Inspects the one-off containers of a project that run. */
 	List<ContainerDetails> findOneOffs(ProjectId project) {
-		return this.index
-			.byProject(ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner()))
+		return this.index.byProject(project.inIndex())
 			.stream()
 			.filter((entry) -> entry.isRunning() && isUp(entry.node())
 					&& Stream.ofNullable(ReplicaTrait.of(entry))
