@@ -356,7 +356,7 @@ public final class RestorePlan {
 			.findFirst()
 			.ifPresent((row) -> {
 				throw RestoreRefusals.because(row.name()
-						+ " uses the data, too, and is no service of this backup: stop it first, or keep its data (--leave)");
+						+ " uses the data, too, and a restore stops only the replicas of its backup: stop it first, or keep its data (--leave)");
 			});
 	}
 
