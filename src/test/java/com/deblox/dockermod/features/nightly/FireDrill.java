@@ -1,5 +1,9 @@
 package com.deblox.dockermod.features.nightly;
 
+import java.util.List;
+
+import com.deblox.dockermod.lab.Lab;
+
 /**
  * The cluster that burns in the tests, as scripts for root on a host. They keep in their
  * working directory what people have at home.
@@ -76,6 +80,21 @@ final class FireDrill {
 			""";
 
 	private FireDrill() {
+	}
+
+	/**
+	 * Removes the data and the state of all hosts, which have no node and no container.
+	 */
+	static void erase(Lab lab) {
+		for (String node : Lab.NODES) {
+			Lab.execute(List.of("bash", "-ec", """
+					cd "$0"; export DOCKER_HOST=$1
+					docker volume ls -q | xargs -r docker volume rm; docker network prune -f
+					docker images -q 'shop-web*' | sort -u | xargs -r docker rmi -f
+					rm -f ingress compose-secrets revoked-tokens registry-logins backups
+					rm -rf compose-projects compose-deploys holds other-hosts members snapshots newest-container
+					""", lab.folder().resolve(node).toString(), lab.engineSocket(node)));
+		}
 	}
 
 }

@@ -156,15 +156,7 @@ class NightlyLabTests extends LabTests {
 	private void burn() {
 		Lab.NODES.forEach((node) -> breaks("kill", node));
 		removeContainers();
-		for (String node : Lab.NODES) {
-			Lab.execute(List.of("bash", "-ec", """
-					cd "$0"; export DOCKER_HOST=$1
-					docker volume ls -q | xargs -r docker volume rm; docker network prune -f
-					docker images -q 'shop-web*' | sort -u | xargs -r docker rmi -f
-					rm -f ingress compose-secrets revoked-tokens registry-logins backups
-					rm -rf compose-projects compose-deploys holds other-hosts members snapshots newest-container
-					""", lab.folder().resolve(node).toString(), lab.engineSocket(node)));
-		}
+		FireDrill.erase(lab);
 		atOnce(2, (i) -> lab.run("start", Lab.NODES.get(i)));
 		await(120).ignoreExceptions()
 			.until(() -> node1.stateOf("node1").equals("up") && node1.stateOf("node2").equals("up"));

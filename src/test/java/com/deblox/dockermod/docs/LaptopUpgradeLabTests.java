@@ -1,0 +1,80 @@
+package com.deblox.dockermod.docs;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * A laptop keeps the command and the contexts that it has got from a release, while its
+ * cluster is upgraded.
+ */
+@Tag("release-upgrade")
+class LaptopUpgradeLabTests extends AbstractUpgradeLabTests {
+
+	/** Moves the shell into the home folder of the laptop. */
+	private static final String LAPTOP = """
+			set -ex
+			cd "$0"; mkdir -p .docker shop; cp -P ~/.docker/cli-plugins .docker
+			export HOME=$0 JAVA_HOME=$1; unset DOCKER_HOST
+			printf '%s\\n' "IdentityFile $0/id" 'StrictHostKeyChecking no' 'UserKnownHostsFile /dev/null' 'LogLevel ERROR' >/etc/ssh/ssh_config
+			deploy() {
+			  echo "$2" >shop/page
+			  echo "services: {web: {image: busybox, command: sleep 100000, stop_signal: KILL, volumes: ['./page:/page:ro']}}" >shop/compose.yaml
+			  (cd shop && $1 --context $2 deploy --pull never)
+			  echo 'echo read=$(cat /page); exit' | timeout 120 script -qec "$1 --context $2 run -p shop web sh" /dev/null | grep read=$2
+			}
+			""";
+
+	@TempDir
+	private Path home;
+
+	@Test
+	void oldCommandAndOldContextsDeployAndOpenAConsole() throws IOException, InterruptedException {
+		assumeTrue(Lab.hasLandlock());
+		install(build("37198ba8"));
+		String key = this.home.resolve("id").toString();
+		Lab.execute(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key));
+		Process sshd = new ProcessBuilder("script/cluster", "shell", "node3", "bash",
+				Path.of("src/test/resources/clients/docker/sshd.sh").toAbsolutePath().toString(), key + ".pub")
+			.redirectErrorStream(true)
+			.redirectOutput(this.home.resolve("sshd.log").toFile())
+			.start();
+		try {
+			onLaptop(
+					"""
+							node() { curl -fsS --unix-socket /run/dockermod/docker.sock "${@:2}" http://localhost/cluster/$1; }
+							node command/dockermod -o old; chmod +x old
+							(umask 077; node tokens --json '{"name": "dana", "role": "admin"}' | grep -oP '"token" *: *"\\K[^"]+' >token)
+							timeout 60 sh -c 'until ssh-keyscan host-c >/dev/null 2>&1; do sleep 0.2; done'
+							./old --node ssh://root@host-c context login
+							./old --node https://host-b:2376 --token-file token context token --docker-config ~/.docker
+							deploy ~/old login
+							""");
+			lab.nodes().forEach(this::upgrade);
+			onLaptop(
+					"""
+							for context in token login; do deploy ~/old $context; done
+							for context in token login; do deploy dockermod $context; docker --context $context exec shop-web-1 grep $context /page; done
+							""");
+		}
+		finally {
+			sshd.getOutputStream().close();
+			assertThat(sshd.waitFor(Duration.ofSeconds(30))).isTrue();
+		}
+	}
+
+	private void onLaptop(String script) {
+		lab.run("shell", "node1", "bash", "-c", LAPTOP + script, this.home.toString(), System.getProperty("java.home"));
+	}
+
+}
