@@ -171,7 +171,7 @@ class DockerJavaClusterLabTests extends LabTests {
 			this.docker.eventsCmd().withSince(since).withEventFilter("kill").withLabelFilter(ours).exec(events);
 			ids.forEach((id) -> this.docker.killContainerCmd(id).withSignal("USR1").exec());
 			await(30).until(() -> events.items.size() == ids.size());
-			assertThat(events.items).extracting(Event::getId).containsExactlyInAnyOrderElementsOf(ids);
+			assertThat(events.items).extracting("actor.id").containsExactlyInAnyOrderElementsOf(ids);
 		}
 		String until = String.valueOf(Instant.now().getEpochSecond() + 1);
 		assertThat(DockerJava.<Event>all((to) -> this.docker.eventsCmd()
@@ -179,7 +179,7 @@ class DockerJavaClusterLabTests extends LabTests {
 			.withUntil(until)
 			.withEventFilter("kill")
 			.withLabelFilter(ours)
-			.exec(to))).extracting(Event::getId).containsExactlyElementsOf(ids);
+			.exec(to))).extracting("actor.id").containsExactlyElementsOf(ids);
 	}
 
 	@Test
