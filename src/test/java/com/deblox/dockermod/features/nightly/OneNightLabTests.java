@@ -100,7 +100,7 @@ class OneNightLabTests extends LabTests {
 			assertThat(deploy(cron)).containsPattern("job +keep .* new\n");
 			deploy(ping);
 			assertThat(deploy(ping)).doesNotContain("next run gets");
-			MoveLab.project(this.folder, "ping", job + ", user: nobody}");
+			MoveLab.project(this.folder, "ping", job + ", user: '1000'}");
 			assertThat(deploy(ping)).containsPattern("job +keep .* user\n");
 			assertThat(dockermod("history -p ping")).contains("job: user");
 			dockermod("run -p cron -d job touch /s/monday");
@@ -120,7 +120,8 @@ class OneNightLabTests extends LabTests {
 			dockermod("move ping node1");
 			assertThat(dockermod("nodes drain node1 --move")).contains("ping");
 			assertThat(dockermod("status -p ping")).contains("@yearly").doesNotContain("node1");
-			assertThat(dockermod("run -p ping job echo pong")).contains("pong");
+			assertThat(Dockermod.run(node1, "run", "-p", "ping", "job", "echo", "pong").lines())
+				.containsExactly("pong");
 		}
 		finally {
 			Dockermod.run(node1, "nodes", "undrain", "node1");
