@@ -39,7 +39,8 @@ class NightlyUpgradeLabTests extends AbstractUpgradeLabTests {
 		lab.run("ingress");
 		String oldCommand = "dockermod() { " + System.getProperty("java.home")
 				+ "/bin/java -XX:TieredStopAtLevel=1 -jar " + old + "/dockermod.jar \"$@\"; }\n";
-		assertThat(shell(oldCommand + "FIRST=node1 SECOND=node3 PINNED=node3\n" + FireDrill.BUILD + """
+		String build = FireDrill.BUILD.replace("certificates domains-ca", "domains authority");
+		assertThat(shell(oldCommand + "FIRST=node1 SECOND=node3 PINNED=node3\n" + build + """
 				docker exec wiki-db-1 sh -c 'echo monday >/data/day'
 				RESTIC_PASSWORD=test dockermod backups setup repository --try --keep-weeks 12 --directory .
 				dockermod backups run --directory .
