@@ -110,6 +110,8 @@ class PurgeLabTests extends LabTests {
 	@Test
 	@Tag("release-variants")
 	void purgeSparesOtherOwnersAndRunningWorkAndCanBeRepeated() throws IOException {
+		// other tests leave the logs and records of the administrators' shop
+		purge(node1);
 		DeployLab ofAlice = new DeployLab(this.shop.folder(),
 				new LabNode("node2", node2.uri(), Person.of(node1, this.folder, "alice", "user").token()));
 		this.shop.write("compose.yaml", "{services: {web: {image: busybox, volumes: ['data:/data', /cache], " + IDLE
