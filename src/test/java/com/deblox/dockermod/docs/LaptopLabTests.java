@@ -3,22 +3,19 @@ package com.deblox.dockermod.docs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.deblox.dockermod.lab.Docker;
-import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.SshServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A user without root follows the page for laptops, with two clusters of one host each.
@@ -47,15 +44,14 @@ class LaptopLabTests extends LabTests {
 			says 'is for the cluster production' dockermod projects apply other compose.yaml
 			""";
 
-	private final List<Process> servers = new CopyOnWriteArrayList<>();
+	private final List<SshServer> servers = new CopyOnWriteArrayList<>();
 
 	@TempDir
 	private Path folder;
 
 	@Test
 	void userDeploysOneCheckoutToTwoClustersAndOpensPsqlInEach() throws Exception {
-		String key = this.folder.resolve("id").toString();
-		Lab.execute(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key));
+		Path key = SshServer.createKey(this.folder);
 		String images = lab.standIns("postgres");
 		breaks("stop", "node1");
 		List<String> hosts = List.copyOf(CLUSTERS.keySet());
@@ -64,13 +60,14 @@ class LaptopLabTests extends LabTests {
 		List<Page.Fence> fences = new ArrayList<>(page.commands("laptop"));
 		fences.add(new Page.Fence(page.lines().size(), "sh", "laptop", List.of(), "", CHECKS.lines().toList()));
 		new PageRun(page, 420, "script/cluster", "shell", "node1", "bash",
-				absolute("src/test/resources/docs/laptop.sh"), key, System.getProperty("java.home"), absolute(""))
+				absolute("src/test/resources/docs/laptop.sh"), key.toString(), System.getProperty("java.home"),
+				absolute(""))
 			.as((line) -> line.replaceFirst(".* --context (\\w+) run .*", "$0 | grep shop_$1"))
 			.run(fences);
 	}
 
 	/** Gives a host a cluster with its own secret and files, and returns its sshd. */
-	private Process startCluster(String host, String key, String images) throws IOException {
+	private SshServer startCluster(String host, Path key, String images) throws IOException {
 		Path state = Files.createDirectory(this.folder.resolve(host));
 		lab.run("restart", host, "--dockermod.join=false",
 				"--dockermod.members.port=" + host.replace("node", "57") + "0",
@@ -80,11 +77,7 @@ class LaptopLabTests extends LabTests {
 				"--dockermod.members.remembered=" + state.resolve("members"),
 				"--dockermod.compose.folder=" + state.resolve("compose"));
 		MoveLab.onDaemon(host, "load --quiet --input", images);
-		return new ProcessBuilder("script/cluster", "shell", host, "bash",
-				absolute("src/test/resources/clients/docker/sshd.sh"), key + ".pub")
-			.redirectErrorStream(true)
-			.redirectOutput(state.resolve("sshd.log").toFile())
-			.start();
+		return SshServer.start(host, key);
 	}
 
 	private static String absolute(String path) {
@@ -101,9 +94,8 @@ class LaptopLabTests extends LabTests {
 					docker rmi -f $(docker images -q built-web; docker images -q postgres)
 					""");
 		}
-		for (Process server : this.servers) {
-			server.getOutputStream().close();
-			assertThat(server.waitFor(Duration.ofSeconds(30))).isTrue();
+		for (SshServer server : this.servers) {
+			server.stop();
 		}
 	}
 

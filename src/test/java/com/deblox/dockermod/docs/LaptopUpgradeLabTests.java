@@ -2,16 +2,14 @@ package com.deblox.dockermod.docs;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 
 import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.SshServer;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -42,13 +40,7 @@ class LaptopUpgradeLabTests extends AbstractUpgradeLabTests {
 	void oldCommandAndOldContextsDeployAndOpenAConsole() throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
 		install(build("37198ba8"));
-		String key = this.home.resolve("id").toString();
-		Lab.execute(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key));
-		Process sshd = new ProcessBuilder("script/cluster", "shell", "node3", "bash",
-				Path.of("src/test/resources/clients/docker/sshd.sh").toAbsolutePath().toString(), key + ".pub")
-			.redirectErrorStream(true)
-			.redirectOutput(this.home.resolve("sshd.log").toFile())
-			.start();
+		SshServer sshd = SshServer.start("node3", SshServer.createKey(this.home));
 		try {
 			onLaptop(
 					"""
@@ -68,8 +60,7 @@ class LaptopUpgradeLabTests extends AbstractUpgradeLabTests {
 							""");
 		}
 		finally {
-			sshd.getOutputStream().close();
-			assertThat(sshd.waitFor(Duration.ofSeconds(30))).isTrue();
+			sshd.stop();
 		}
 	}
 

@@ -1,8 +1,11 @@
 package com.deblox.dockermod.features.nightly;
 
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 
 import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
 
 /**
  * The cluster that burns in the tests, as scripts for root on a host. They keep in their
@@ -80,6 +83,12 @@ final class FireDrill {
 			""";
 
 	private FireDrill() {
+	}
+
+	/** Runs a script on the host of node1, and returns its output. */
+	static String run(Path folder, String script) {
+		return LabTests.lab.run("shell", "node1", "bash", "-c",
+				FUNCTIONS + "cd " + folder + "; ADDRESS=" + URI.create(LabTests.node1.uri()).getHost() + "\n" + script);
 	}
 
 	/**

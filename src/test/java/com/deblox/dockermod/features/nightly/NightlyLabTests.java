@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.nightly;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -256,8 +255,7 @@ class NightlyLabTests extends LabTests {
 	}
 
 	private void shell(String script) {
-		lab.run("shell", "node1", "bash", "-c", FireDrill.FUNCTIONS + "cd " + this.folder + "; ADDRESS="
-				+ URI.create(node1.uri()).getHost() + "\n" + script);
+		FireDrill.run(this.folder, script);
 	}
 
 	private String dockermod(int status, String words) {

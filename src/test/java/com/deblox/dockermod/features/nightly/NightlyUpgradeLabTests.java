@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.nightly;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -71,8 +70,7 @@ class NightlyUpgradeLabTests extends AbstractUpgradeLabTests {
 	}
 
 	private String shell(String script) {
-		return lab.run("shell", "node1", "bash", "-c", FireDrill.FUNCTIONS + "cd " + this.home + "; ADDRESS="
-				+ URI.create(node1.uri()).getHost() + "\n" + script);
+		return FireDrill.run(this.home, script);
 	}
 
 }

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
-import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.SshServer;
 import com.deblox.dockermod.server.security.TestAuthority;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.Tag;
@@ -53,18 +52,13 @@ class RemoteDockerLabTests extends LabTests {
 
 	@Test
 	void dockerWhenConnectedBySshBuildsAndComposes() throws IOException, InterruptedException {
-		Lab.execute(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file("id").toString()));
-		Process server = new ProcessBuilder("script/cluster", "shell", "node1", "bash",
-				CLIENTS.resolve("docker/sshd.sh").toString(), file("id.pub").toString())
-			.redirectErrorStream(true)
-			.redirectOutput(file("sshd.log").toFile())
-			.start();
+		Path key = SshServer.createKey(this.folder);
+		SshServer server = SshServer.start("node1", key);
 		try {
-			assertWorks("host=ssh://root@host-a/run/dockermod/docker.sock", file("id").toString());
+			assertWorks("host=ssh://root@host-a/run/dockermod/docker.sock", key.toString());
 		}
 		finally {
-			server.getOutputStream().close();
-			assertThat(server.waitFor(30, TimeUnit.SECONDS)).isTrue();
+			server.stop();
 		}
 	}
 

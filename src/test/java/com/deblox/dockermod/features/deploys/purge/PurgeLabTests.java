@@ -110,8 +110,10 @@ class PurgeLabTests extends LabTests {
 	@Test
 	@Tag("release-variants")
 	void purgeSparesOtherOwnersAndRunningWorkAndCanBeRepeated() throws IOException {
-		// other tests leave the logs and records of the administrators' shop
-		purge(node1);
+		this.shop.write("compose.yaml",
+				"services: {web: {image: busybox, command: [sh, -c, 'echo kept; sleep 1000'], stop_signal: KILL}}");
+		this.shop.deploy("--pull", "never");
+		this.shop.run("projects", "remove", "shop");
 		DeployLab ofAlice = new DeployLab(this.shop.folder(),
 				new LabNode("node2", node2.uri(), Person.of(node1, this.folder, "alice", "user").token()));
 		this.shop.write("compose.yaml", "{services: {web: {image: busybox, volumes: ['data:/data', /cache], " + IDLE
@@ -129,6 +131,9 @@ class PurgeLabTests extends LabTests {
 		finally {
 			job.destroy();
 		}
+		assertThat(this.shop.run("projects", "purge", "shop", "--volumes", "--yes"))
+			.as("what the administrators' shop has left")
+			.doesNotContain("shop_data");
 		assertThat(purge(node1).err()).contains("No such project");
 		ofAlice.run("projects", "purge", "shop", "--yes");
 		assertThat(ofAlice.run("projects")).doesNotContain("shop");
