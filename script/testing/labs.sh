@@ -36,15 +36,22 @@ need_engines() {
 
 # Removes the labs of earlier runs now, and those of this run at its end.
 use_fresh_labs() {
+  choose_labs
   labs_down
-  # The lab starts minutes later. Until then, no other clone must choose it.
+  reserve_labs
+  # shellcheck disable=SC2034 # phases.sh uses it
+  CLEAN_UP=labs_down
+}
+
+# The lab starts minutes later. Until then, no other clone must choose it, not even one that starts at the same moment.
+reserve_labs() {
+  flock --wait 60 5 || die "Another script/test holds /var/tmp/dockermod-test-labs.lock: stop it."
+  choose_labs
   if [[ ! -e /var/tmp/$FIRST_LAB-lab ]]; then
     mkdir "/var/tmp/$FIRST_LAB-lab"
     echo "$CLONE" >"/var/tmp/$FIRST_LAB-lab/clone"
   fi
-  # shellcheck disable=SC2034 # phases.sh uses it
-  CLEAN_UP=labs_down
-}
+} 5>/var/tmp/dockermod-test-labs.lock
 
 labs_down() {
   local lab
