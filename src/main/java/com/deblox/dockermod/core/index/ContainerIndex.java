@@ -3,7 +3,6 @@ package com.deblox.dockermod.core.index;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -180,21 +179,6 @@ public final class ContainerIndex {
 	 */
 	public Set<NodeName> homes(String project) {
 		return this.homes.nodes(project);
-	}
-
-	/**
-	 * Chooses one new home for the containers whose home was renamed, or is gone for
-	 * good. It is one of their hosts, and one that is a home already if possible.
-	 * @param ofVolumes the homes of the project's volumes
-	 */
-	public NodeName successorOfHome(ContainerEntry orphan, Set<NodeName> ofVolumes) {
-		Set<NodeName> known = homes(orphan.project());
-		return byProject(orphan.project()).stream()
-			.filter((one) -> one.home().equals(orphan.home()))
-			.map(ContainerEntry::node)
-			.sorted()
-			.min(Comparator.comparing((node) -> !known.contains(node) && !ofVolumes.contains(node)))
-			.orElse(orphan.node());
 	}
 
 	/**

@@ -13,7 +13,34 @@ import com.deblox.dockermod.cluster.membership.Nodes;
  * Finds the present home of a project, since the labels of its containers and volumes
  * keep the first one.
  */
-record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resources) {
+public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resources) {
+
+	/** Returns the home of an indexed container, or its successor. */
+	public NodeName present(ContainerEntry entry) {
+		return isKnown(entry.home()) ? entry.home() : successorOf(entry);
+	}
+
+	/**
+	 * Chooses one new home for the indexed containers whose home was renamed, or is gone
+	 * for good. Each host corrects its entries at another time, so their result comes
+	 * first: otherwise the project would seem to exist separately on two hosts. Else it
+	 * is one of their hosts, and one that is a home already if possible.
+	 */
+	public NodeName successorOf(ContainerEntry orphan) {
+		NodeName heir = of(orphan);
+		if (!heir.equals(orphan.home()) && isKnown(heir)) {
+			return heir;
+		}
+		Set<NodeName> known = this.containers.homes(orphan.project());
+		Set<NodeName> ofVolumes = this.resources.nodesOfVolumes(orphan.project());
+		return this.containers.byProject(orphan.project())
+			.stream()
+			.filter((one) -> one.home().equals(orphan.home()))
+			.map(ContainerEntry::node)
+			.sorted()
+			.min(Comparator.comparing((node) -> !known.contains(node) && !ofVolumes.contains(node)))
+			.orElse(orphan.node());
+	}
 
 	/**
 	 * Follows a rename of the home. If the home is gone for good, the containers that

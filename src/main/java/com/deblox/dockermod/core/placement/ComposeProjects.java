@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -40,15 +41,17 @@ final class ComposeProjects {
 
 	private final Nodes nodes;
 
+	private final ProjectHomes heirs;
+
 	private final PlaceClaims claims;
 
 	private final PlacementProperties properties;
 
-	ComposeProjects(ContainerIndex containers, ResourceIndex resources, Nodes nodes, PlaceClaims claims,
-			PlacementProperties properties) {
-		this.containers = containers;
-		this.resources = resources;
-		this.nodes = nodes;
+	ComposeProjects(ProjectHomes heirs, PlaceClaims claims, PlacementProperties properties) {
+		this.containers = heirs.containers();
+		this.resources = heirs.resources();
+		this.nodes = heirs.nodes();
+		this.heirs = heirs;
 		this.claims = claims;
 		this.properties = properties;
 	}
@@ -99,11 +102,11 @@ final class ComposeProjects {
 			}
 			else {
 				// the node has another name now, or is gone for good
-				this.containers.all()
+				this.containers.byProject(project)
 					.stream()
-					.filter((container) -> container.project().equals(project) && container.home().equals(home))
-					.forEach((container) -> homes
-						.add(this.containers.successorOfHome(container, this.resources.nodesOfVolumes(project))));
+					.filter((container) -> container.home().equals(home))
+					.map(this.heirs::successorOf)
+					.forEach(homes::add);
 			}
 		}
 		this.resources.nodesOfVolumes(project)

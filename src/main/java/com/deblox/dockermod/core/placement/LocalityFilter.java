@@ -16,6 +16,7 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.NetworkDefinition;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -186,11 +187,12 @@ final class LocalityFilter implements PlacementFilter {
 	 * @param known whether the cluster knows a node, even one that has been lost for long
 	 * @param listed whether lists contain a node
 	 */
-	record Index(ContainerIndex containers, ResourceIndex resources, PlaceClaims claims, Predicate<NodeName> known,
-			Predicate<NodeName> listed) {
+	record Index(ContainerIndex containers, ResourceIndex resources, ProjectHomes homes, PlaceClaims claims,
+			Predicate<NodeName> known, Predicate<NodeName> listed) {
 
 		Index preview() {
-			return new Index(this.containers, this.resources, this.claims.preview(), this.known, this.listed);
+			return new Index(this.containers, this.resources, this.homes, this.claims.preview(), this.known,
+					this.listed);
 		}
 
 		boolean isKnown(NodeName node) {

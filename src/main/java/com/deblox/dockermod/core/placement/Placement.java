@@ -20,6 +20,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
@@ -67,9 +68,10 @@ public final class Placement implements MeterBinder {
 
 	public Placement(Nodes nodes, Resolver resolver, FanOut fanOut, OperationDeadlines deadlines,
 			ContainerIndex containers, ResourceIndex resources, PlaceClaims claims, PlacementProperties properties) {
-		this(nodes, resolver, fanOut, deadlines, new LocalityFilter.Index(containers, resources, claims,
-				(node) -> nodes.find(node) != null, nodes::isListed), properties, new SpreadStrategy(containers),
-				new ReservationFilter.InFlight());
+		this(nodes, resolver, fanOut, deadlines,
+				new LocalityFilter.Index(containers, resources, new ProjectHomes(nodes, containers, resources), claims,
+						(node) -> nodes.find(node) != null, nodes::isListed),
+				properties, new SpreadStrategy(containers), new ReservationFilter.InFlight());
 	}
 
 	private Placement(Nodes nodes, Resolver resolver, FanOut fanOut, OperationDeadlines deadlines,
@@ -80,7 +82,7 @@ public final class Placement implements MeterBinder {
 		this.fanOut = fanOut;
 		this.deadlines = deadlines;
 		this.index = index;
-		this.projects = new ComposeProjects(index.containers(), index.resources(), nodes, index.claims(), properties);
+		this.projects = new ComposeProjects(index.homes(), index.claims(), properties);
 		this.originals = new OriginalFinder(index.containers());
 		this.properties = properties;
 		this.spread = spread;

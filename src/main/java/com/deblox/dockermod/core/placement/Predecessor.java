@@ -117,7 +117,7 @@ record Predecessor(CreateOrder order, LocalityFilter.Index index, PlacementPrope
 	private boolean isOfSameProject(ContainerEntry container) {
 		String project = this.order.project();
 		return this.order.caller().owns(container.owner()) && container.project().equals(project)
-				&& (project.isEmpty() || container.home().equals(this.home));
+				&& (project.isEmpty() || this.index.homes().present(container).equals(this.home));
 	}
 
 }

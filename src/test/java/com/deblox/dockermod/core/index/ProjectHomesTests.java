@@ -12,6 +12,8 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -75,11 +77,23 @@ class ProjectHomesTests {
 		assertHomeAfterTracking("b");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "a", "b" })
+	void presentWhenOnlyOneHostHasCorrectedItsEntriesIsTheSameHeirForAll(String first) {
+		this.gone.add("c");
+		List.of("a", "b").forEach((host) -> this.containers.put("on-" + host, container("on-" + host, host, "c")));
+		track(first);
+		assertThat(this.homes.containers().byProject("shop")).map(this.homes::present)
+			.containsExactly(new NodeName("a"), new NodeName("a"));
+	}
+
+	private void track(String host) {
+		ContainerEntry listed = container("on-" + host, host, "c");
+		this.containers.put(listed.id(), listed.withLabel(Labels.HOME, this.homes.of(listed).value()));
+	}
+
 	private void assertHomeAfterTracking(String home) {
-		for (String host : List.of("a", "b")) {
-			ContainerEntry listed = container("on-" + host, host, "c");
-			this.containers.put(listed.id(), listed.withLabel(Labels.HOME, this.homes.of(listed).value()));
-		}
+		List.of("a", "b").forEach(this::track);
 		IndexFixtures.put(this.resources,
 				this.homes.withPresentHome(IndexFixtures.volume("shop_data", "b", "shop").withHome("c")));
 		assertThat(this.homes.containers().homes("shop")).containsExactly(new NodeName(home));

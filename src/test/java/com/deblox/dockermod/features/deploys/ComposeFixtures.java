@@ -25,7 +25,7 @@ public final class ComposeFixtures {
 	}
 
 	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster) {
-		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), mock());
+		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), mock(), mock());
 		return new Projects(cluster, new RoleRights(), mock(), places,
 				new ProjectStore(
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",

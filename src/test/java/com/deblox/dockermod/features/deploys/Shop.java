@@ -101,7 +101,7 @@ final class Shop {
 		ComposeCalls compose = host.compose();
 		PlaceClaims claims = mock(PlaceClaims.class,
 				(call) -> call.getMethod().getName().equals("claim") ? DeployHost.NAME : null);
-		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), claims);
+		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), mock(), claims);
 		ProjectContainers containers = new ProjectContainers(cluster, places);
 		ProjectFiles files = new ProjectFiles(this.store, host.folders(), "/srv", DeployHost.NAME);
 		FileHosts hosts = new FileHosts(cluster, mock(), false);

@@ -22,6 +22,7 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -30,7 +31,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
 /**
  * Tells from the index where the compose projects of a client are, and asks no daemon.
  */
-public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex resources, PlaceClaims claims) {
+public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex resources, ProjectHomes heirs,
+		PlaceClaims claims) {
 
 	private Stream<ContainerEntry> indexed(String name, Caller caller) {
 		return this.index.all()
@@ -109,9 +111,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	 * was renamed or is gone for good.
 	 */
 	private String homeOf(ContainerEntry entry) {
-		return (isKnown(entry.home()) ? entry.home()
-				: this.index.successorOfHome(entry, this.resources.nodesOfVolumes(entry.project())))
-			.value();
+		return (isKnown(entry.home()) ? entry.home() : this.heirs.successorOf(entry)).value();
 	}
 
 	boolean isKnown(NodeName name) {
