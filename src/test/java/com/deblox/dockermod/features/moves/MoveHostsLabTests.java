@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
+import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Http.Answer;
@@ -27,6 +29,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MoveHostsLabTests extends LabTests {
 
 	private static final Path VOLUMES = lab.folder().resolve("node2/docker/volumes");
+
+	/**
+	 * From 29.3 on, Docker does not take the end of a lost process for that of the new
+	 * one.
+	 */
+	private static final ApiVersion WITHOUT_LOOP = new ApiVersion(1, 54);
 
 	@TempDir
 	Path folder;
@@ -150,13 +158,18 @@ class MoveHostsLabTests extends LabTests {
 		lab.run("start-engine", "node2");
 		awaitWhole();
 		MoveLab.onDaemon("node2", "start web");
-		await(60).until(() -> MoveLab.inspect("node2", "web").path("RestartCount").asInt() > 0);
+		boolean loops = Objects.requireNonNull(ApiVersion.parse(lab.engine("node2").apiVersion()))
+			.compareTo(WITHOUT_LOOP) < 0;
+		await(60).until(() -> !loops || MoveLab.inspect("node2", "web").path("RestartCount").asInt() > 0);
 
 		JsonNode status = MoveLab.end(node3, MoveLab.begin(node3, MoveLab.order("container", "web", "node1")));
-		assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("undone");
-		assertThat(status.path("error").asString()).contains("log");
-		assertThat(MoveLab.onDaemon("node2", "exec web echo runs")).contains("runs");
-		assertThat(MoveLab.inspect("node2", "web").path("RestartCount").asInt()).isZero();
+		assertThat(status.path("state").asString()).as(status.toString()).isEqualTo(loops ? "undone" : "moved");
+		if (loops) {
+			assertThat(status.path("error").asString()).contains("log");
+		}
+		String host = loops ? "node2" : "node1";
+		assertThat(MoveLab.onDaemon(host, "exec web echo runs")).contains("runs");
+		assertThat(MoveLab.inspect(host, "web").path("RestartCount").asInt()).isZero();
 	}
 
 	/** Such a daemon has not stored the state of the container. */
