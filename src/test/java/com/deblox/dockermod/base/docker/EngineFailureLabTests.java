@@ -12,6 +12,8 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,22 +34,26 @@ class EngineFailureLabTests extends LabTests {
 	}
 
 	/**
-	 * An upgrade of Docker's package stops the containers of a host that has Docker's
-	 * defaults.
+	 * An upgrade of Docker's package or a crash stops the containers of a host that has
+	 * Docker's defaults.
 	 */
-	@Test
-	void containersWhenDaemonRestartsWithoutLiveRestoreFollowTheirRestartPolicy() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void containersWhenDaemonRestartsWithoutLiveRestoreFollowTheirRestartPolicy(boolean crashes) {
 		assertThat(lab.engine("node3").get("/info").json().path("LiveRestoreEnabled").asBoolean()).isFalse();
 		String run = "run -d --stop-signal KILL -e constraint:node==node3 --name ";
 		OverlayLab.docker(run + "returns --restart unless-stopped busybox sleep 1000");
 		OverlayLab.docker(run + "stays busybox sleep 1000");
+		OverlayLab.docker(run + "stopped --restart unless-stopped busybox sleep 1000");
+		OverlayLab.docker("stop stopped");
 
-		breaks("restart-engine", "node3");
+		breaks(crashes ? "kill-engine" : "restart-engine", "node3");
+		lab.run("start-engine", "node3");
 
 		awaitWhole();
 		await(60).untilAsserted(() -> assertThat(node1.send("GET", "/cluster/containers").json().path("containers"))
 			.extracting((row) -> row.path("name").asString() + " " + row.path("state").asString())
-			.containsExactlyInAnyOrder("returns running", "stays exited"));
+			.containsExactlyInAnyOrder("returns running", "stays exited", "stopped exited"));
 	}
 
 	private void checkOutage(String failure, String remedy) {
