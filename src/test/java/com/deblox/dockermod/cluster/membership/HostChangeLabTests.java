@@ -77,14 +77,17 @@ class HostChangeLabTests extends LabTests {
 	@Test
 	void hostThatReturnsToASnapshotNamesWhatItLacksAndKeepsThePolicy() {
 		lab.run("snapshot-host", "node3");
-		HostLab.runWithPolicy("web", "node3");
+		// no other test has the name, or this container would go to the host of that one
+		HostLab.runWithPolicy("portal", "node3");
+		assertThat(MoveLab.containers("node3")).contains("portal");
 		MoveLab.run("node3", "plain", "--stop-signal KILL", "sleep 100000");
 		lab.run("stop", "node3");
 		breaks("rollback-host", "node3");
 		lab.run("start-host", "node3");
-		await(30).untilAsserted(() -> assertThat(HostLab.awaitProblem(node1, "rolled-back")).contains("plain, web"));
+		await(30).untilAsserted(() -> assertThat(HostLab.awaitProblem(node1, "rolled-back")).contains("plain, portal"));
 		assertThat(HostLab.doctor(node1)).contains("snapshot");
-		await(30).untilAsserted(() -> assertThat(MoveLab.onDaemon("node3", "ps --format {{.Names}}")).isEqualTo("web"));
+		await(30)
+			.untilAsserted(() -> assertThat(MoveLab.onDaemon("node3", "ps --format {{.Names}}")).isEqualTo("portal"));
 	}
 
 }
