@@ -9,12 +9,15 @@ for file in basics settings packages docker application; do
 done
 
 install_tools() {
+  local release
   has socat || install_packages ca-certificates nano procps socat
   need_engine_packages
   need_jdk
   need_node
   # A build has no privileges, so the first "up" tries the engine, and reports a failed download.
-  get_docker "${DOCKER_RELEASES[0]}" || true
+  for release in "${DOCKER_RELEASES[@]}"; do
+    ! get_docker "$release" || break
+  done
   apt-get clean
 }
 
