@@ -87,6 +87,20 @@ public final class Nodes {
 		this.pool.addListener((name, before, now) -> listener.run());
 	}
 
+	/**
+	 * Adds a listener that runs for each node that the cluster has forgotten, and
+	 * whenever it forgets another one.
+	 * @param listener runs on any thread, also on Hazelcast's, and so must not block
+	 */
+	public void onForgotten(Runnable listener) {
+		this.pool.addListener((name, before, now) -> {
+			UUID member = (now != null) ? now.forgotten() : null;
+			if (member != null && (before == null || !member.equals(before.forgotten()))) {
+				listener.run();
+			}
+		});
+	}
+
 	/** Returns the records of all nodes that the cluster has not forgotten. */
 	List<NodeRecord> records() {
 		return this.records.values().stream().filter((node) -> !isForgotten(node)).toList();

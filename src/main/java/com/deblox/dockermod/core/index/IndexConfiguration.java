@@ -98,11 +98,13 @@ class IndexConfiguration {
 
 	@Bean(initMethod = "start")
 	TrackerTrigger trackerTrigger(ContainerTracker tracker, ResourceTracker resources, IndexProperties properties,
-			DaemonSubscription events, Membership membership, IdentityGuard identity, Clock clock) {
+			DaemonSubscription events, Membership membership, Nodes nodes, IdentityGuard identity, Clock clock) {
 		TrackerTrigger trigger = new TrackerTrigger(tracker, resources, properties, clock, TaskClock::new);
 		membership.publishTracking(trigger::tracking);
 		events.addListener(trigger);
 		identity.onServingAgain(trigger::reconcileSoon);
+		// the projects of that host need a new home
+		nodes.onForgotten(trigger::reconcileSoon);
 		return trigger;
 	}
 

@@ -20,6 +20,11 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 		return isKnown(entry.home()) ? entry.home() : successorOf(entry);
 	}
 
+	/** Whether indexed containers have one home, and so are not separate copies. */
+	public boolean isOneProject(List<ContainerEntry> entries) {
+		return entries.stream().map(this::present).distinct().count() == 1;
+	}
+
 	/**
 	 * Chooses one new home for the indexed containers whose home was renamed, or is gone
 	 * for good. Each host corrects its entries at another time, so their result comes

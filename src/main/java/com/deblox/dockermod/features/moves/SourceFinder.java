@@ -16,8 +16,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
-import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
  * Finds the node that has the project, the container or the volume that a client wants to
  * move or to back up.
  */
-public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources,
+public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources, ProjectHomes homes,
 		ProjectCatalog catalog) {
 
 	private static final Duration TIME = Duration.ofSeconds(30);
@@ -74,7 +74,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 			MoveOrder order = matches.settle(sent).of(MoveOrder.PROJECT, sent.name());
 			NameMatches ofOwner = matches.only(order.owner());
 			Set<NodeName> nodes = nodesOfBackup(order.name(), ofOwner);
-			if (nodes.size() > 1 && ofOwner.containers().stream().map(ContainerEntry::home).distinct().count() == 1) {
+			if (nodes.size() > 1 && this.homes.isOneProject(ofOwner.containers())) {
 				return nodes.stream().map((node) -> new Found(node, order)).toList();
 			}
 		}
@@ -92,7 +92,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	private Set<NodeName> nodesOfBackup(String name, NameMatches project) {
 		Set<NodeName> holders = this.resources.nodes(ResourceEntry.Kind.VOLUME, name + "_" + FileVolume.KEY);
 		Set<NodeName> nodes = new LinkedHashSet<>();
-		project.containers().stream().map(ContainerEntry::home).filter(holders::contains).forEach(nodes::add);
+		project.containers().stream().map(this.homes::present).filter(holders::contains).forEach(nodes::add);
 		nodes.addAll(project.nodes());
 		return nodes;
 	}

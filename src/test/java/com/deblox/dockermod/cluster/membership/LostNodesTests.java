@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
@@ -116,6 +117,17 @@ class LostNodesTests {
 		node.pool.setRegistered(name, false);
 		awaitLoss(name);
 		awaitForgottenLater(name);
+	}
+
+	@Test
+	void onForgottenWhenTheNodeIsGoneRunsTheListener() {
+		NodeName name = new NodeName(addLostNode());
+		List<Boolean> seen = new CopyOnWriteArrayList<>();
+		node.nodes.onForgotten(() -> seen.add(node.nodes.isGone(name)));
+		seen.clear();
+		node.pool.drain(name.value());
+		node.pool.forget(Objects.requireNonNull(node.records.get(name.value())));
+		await().untilAsserted(() -> assertThat(seen).containsOnly(true));
 	}
 
 	@Test

@@ -34,6 +34,7 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -56,8 +57,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Finds what the cluster has to back up.
  */
-public record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources, DataHosts hosts,
-		ProjectCatalog catalog) {
+public record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources, ProjectHomes homes,
+		DataHosts hosts, ProjectCatalog catalog) {
 
 	private static final Duration TIME = Duration.ofMinutes(1);
 
@@ -104,19 +105,19 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	Stream<Found> projectsOf(String project) {
 		List<ContainerEntry> all = this.containers.byProject(project);
 		if (all.isEmpty()) {
-			List<ProjectId> homes = this.catalog.withOnlyJobs()
+			List<ProjectId> withJobs = this.catalog.withOnlyJobs()
 				.stream()
 				.filter((one) -> one.inIndex().equals(project))
 				.toList();
-			return homes.stream()
+			return withJobs.stream()
 				.map((one) -> new Found(new BackupSubject(MoveOrder.PROJECT, one.name(), one.owner(),
-						(homes.size() > 1) ? one.node() : ""), new NodeName(one.node()), List.of()));
+						(withJobs.size() > 1) ? one.node() : ""), new NodeName(one.node()), List.of()));
 		}
 		String name = all.getFirst().labels().getOrDefault(Labels.PROJECT, "");
 		if (all.stream().anyMatch(BackupSubjects::runsNode) || isCopy(name, all)) {
 			return Stream.empty();
 		}
-		boolean isOne = all.stream().map(ContainerEntry::home).distinct().count() == 1;
+		boolean isOne = this.homes.isOneProject(all);
 		return all.stream()
 			.collect(Collectors.groupingBy((one) -> isOne ? "" : one.node().value(), TreeMap::new, Collectors.toList()))
 			.entrySet()

@@ -15,10 +15,12 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
@@ -39,6 +42,8 @@ import static org.mockito.Mockito.mock;
  * Tests for {@link BackupRecords}.
  */
 class BackupRecordsTests {
+
+	private static final NodeName GONE = new NodeName("gone");
 
 	private static final MoveOrder SHOP = new MoveOrder("name", "shop", null, null, null, List.of(), false);
 
@@ -100,6 +105,13 @@ class BackupRecordsTests {
 	}
 
 	@Test
+	void projectStaysOneWhileItsHostsLearnOfTheNewHome() {
+		add("shop", "a", GONE.value(), "shop_data");
+		add("shop", "b", "a", "shop_more");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
+	}
+
+	@Test
 	void projectIsLostWithItsDaemonUnlessItWasRemovedBefore() {
 		hostHas("first");
 		add("shop", "a", "a", "shop_data");
@@ -156,8 +168,15 @@ class BackupRecordsTests {
 		given(index.all()).willReturn(this.containers);
 		given(index.byProject(any())).willAnswer(
 				(call) -> this.containers.stream().filter((one) -> one.project().equals(call.getArgument(0))).toList());
+		Nodes nodes = mock();
+		Node known = mock();
+		given(nodes.presentName(any(), anyLong())).will((call) -> call.getArgument(0));
+		given(nodes.find(any())).will((call) -> GONE.equals(call.getArgument(0)) ? null : known);
+		given(nodes.isGone(GONE)).willReturn(true);
+		ProjectHomes homes = new ProjectHomes(nodes, index, this.resources);
 		return new BackupRecords(this.map,
-				new BackupSubjects(this.cluster, index, this.resources, mock(), this.catalog), Duration.ofHours(26),
+				new BackupSubjects(this.cluster, index, this.resources, homes, mock(), this.catalog),
+				Duration.ofHours(26),
 				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
 	}
 
