@@ -32,9 +32,15 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) 
 
 	private static final Duration INTERVAL = Duration.ofMillis(250);
 
-	/** Stops containers one after the other. */
-	public void stop(List<ContainerDetails> containers, EngineClient client) {
-		this.traffic.withoutReplicas(containers, () -> containers.forEach(client::stop));
+	/**
+	 * Stops containers one after the other.
+	 * @param hooks gives the hooks that a container gets
+	 */
+	public void stop(List<ContainerDetails> containers, Hooks.Source hooks, EngineClient client) {
+		this.traffic.withoutReplicas(containers, () -> containers.forEach((container) -> {
+			run("in " + container.name() + ", the hook", hooks.find(container).preStop(), container.id(), client);
+			client.stop(container);
+		}));
 	}
 
 	/**

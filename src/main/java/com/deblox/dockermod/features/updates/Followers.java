@@ -51,6 +51,17 @@ record Followers(List<ContainerDetails> all) {
 			.toList();
 	}
 
+	/**
+	 * Leaves out those that have run all the time since they were found, such as one
+	 * whose {@code pre_stop} has failed.
+	 */
+	Followers withoutUntouched(EngineClient client) {
+		return new Followers(this.all.stream().filter((before) -> {
+			ContainerDetails now = client.find(before.id());
+			return now == null || !now.isRunning() || !now.startedAt().equals(before.startedAt());
+		}).toList());
+	}
+
 	Set<String> names() {
 		return this.all.stream().map(DockerObject::name).collect(Collectors.toSet());
 	}

@@ -82,12 +82,11 @@ final class Recreation {
 		List<Pair> pairs = new ArrayList<>(
 				List.of(replacement.create(old.isRunningOrRestarting(), tied.stream().map(DockerObject::id).toList())));
 		List<String> warnings = new ArrayList<>(replacement.warnings());
-		String failed = "The new container of " + old.name() + " does not run";
+		String failed = "The container " + old.name() + " cannot be replaced";
 		ContainerDetails culprit = old;
 		try {
-			// Stop them as the node, so that they keep their room in the owner's limits
-			// for the new containers or for a rollback.
-			this.lifecycle.stop(Stream.concat(tied.reversed().stream(), Stream.of(old)).toList(), this.client.asNode());
+			stop(old, tied, hooks);
+			failed = "The new container of " + old.name() + " does not run";
 			swap(pairs.getFirst(), hooks.getOrDefault(old.id(), Hooks.NONE), true);
 			for (ContainerDetails follower : followers.all()) {
 				failed = follower.name() + " needs " + old.name() + ", and does not run with its new container";
@@ -104,7 +103,7 @@ final class Recreation {
 			}
 		}
 		catch (DaemonError ex) {
-			String error = rollBack(pairs, followers, this.client::start);
+			String error = rollBack(pairs, followers.withoutUntouched(this.client), this.client::start);
 			whenRolledBack.accept(culprit, ex.getMessage());
 			throw ex.within(CONFLICT, failed + ((error == null) ? ", so the old one is back: " : ": "),
 					(replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts()) + ((error == null) ? ""
@@ -113,6 +112,18 @@ final class Recreation {
 		finish(pairs);
 		return new Result(pairs.getFirst().id(), warnings,
 				followers.names().stream().filter(change.followers()::contains).sorted().toList());
+	}
+
+	/**
+	 * Stops the containers as the node, so that they keep their room in the owner's
+	 * limits for the new containers or for a rollback. As with compose, {@code pre_stop}
+	 * runs only in those that stop for another one.
+	 */
+	private void stop(ContainerDetails old, List<ContainerDetails> tied, Map<String, Hooks> hooks) {
+		this.lifecycle.stop(Stream.concat(tied.reversed().stream(), Stream.of(old)).toList(),
+				(one) -> (tied.contains(one) && one.status().equals("running"))
+						? hooks.getOrDefault(one.id(), Hooks.NONE) : Hooks.NONE,
+				this.client.asNode());
 	}
 
 	private static void check(ContainerDetails old) {

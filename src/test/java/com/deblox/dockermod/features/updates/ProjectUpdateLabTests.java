@@ -95,6 +95,34 @@ class ProjectUpdateLabTests extends LabTests {
 
 	@Test
 	@Tag("release-variants")
+	void updateRunsThePreStopOfAContainerInItsNamespaceAndEndsIfThatFails() throws IOException {
+		up("""
+				x-logged: &logged
+				  {image: busybox, command: sleep 1000, volumes: [data:/data], SERVICE,
+				   pre_stop: [{command: [sh, -c, 'echo $$NAME >>/data/log; [ ! -e /data/busy ]']}]}
+				services:
+				  vpn: {<<: *logged, environment: {NAME: vpn}}
+				  app: {<<: *logged, environment: {NAME: app}, network_mode: 'service:vpn'}
+				volumes: {data: {}}
+				""");
+		Dockermod update = Dockermod.run(node2, "update", "-e", "V=2", "shop-vpn-1");
+		assertThat(update.status()).as(update.toString()).isZero();
+		assertThat(docker("exec", "shop-app-1", "cat", "/data/log")).isEqualTo("app");
+
+		docker("exec", "shop-app-1", "touch", "/data/busy");
+		Set<String> before = idsOfEngines();
+		String[] states = { "inspect", "-f", "{{.State.Status}} {{.State.StartedAt}}", "shop-vpn-1", "shop-app-1" };
+		String running = docker(states);
+		Dockermod failed = Dockermod.run(node2, "update", "-e", "V=3", "shop-vpn-1");
+		assertThat(failed.status()).as(failed.toString()).isEqualTo(1);
+		assertThat(failed.err()).contains("shop-vpn-1 cannot be replaced",
+				"in shop-app-1, the hook sh ended with exit code 1");
+		assertThat(idsOfEngines()).isEqualTo(before);
+		assertThat(docker(states)).isEqualTo(running);
+	}
+
+	@Test
+	@Tag("release-variants")
 	void updateStartsAContainerThatFollowsAnotherOnceAndAfterAllThatItNeeds() throws IOException {
 		up("""
 				x-logged: &logged {image: busybox, command: [sh, -c, 'echo $$NAME$$V >>/data/log; sleep 1000'], volumes: [data:/data], SERVICE}
