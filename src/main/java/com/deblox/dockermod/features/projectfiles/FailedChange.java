@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.UnixPaths;
 
@@ -52,15 +53,32 @@ public record FailedChange(Origin origin, ProjectTree failed, ProjectTree former
 	}
 
 	/**
-	 * Returns the paths of the changed snapshots of which the cluster has both versions.
+	 * Returns the paths that only a helper can bring back: the changed snapshots, and the
+	 * texts that somebody has deleted for the failed deploy.
 	 */
 	List<String> changedRoots() {
+		return Stream.concat(changedSnapshots(), deletedTexts()).toList();
+	}
+
+	/** The cluster must have both versions of a snapshot. */
+	private Stream<String> changedSnapshots() {
 		return this.failed.changedSnapshots(this.former)
 			.filter((root) -> !this.failed.options().unsent().containsKey(root)
 					&& !this.former.options().unsent().containsKey(root))
 			.map(ProjectTree::pathOf)
-			.filter(this.use.mountedPaths()::contains)
-			.toList();
+			.filter(this.use.mountedPaths()::contains);
+	}
+
+	private Stream<String> deletedTexts() {
+		DeployOptions now = this.failed.options();
+		List<String> mounted = this.use.mountedPaths();
+		return this.former.texts()
+			.keySet()
+			.stream()
+			.filter((name) -> !this.failed.texts().containsKey(name) && !now.isInSnapshot(name)
+					&& !UnixPaths.isIn(name, now.unsent().keySet()))
+			.map(ProjectTree::pathOf)
+			.filter((path) -> UnixPaths.isIn(path, mounted));
 	}
 
 	/** Leaves out the texts, which can hold secrets. */

@@ -64,7 +64,7 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 		Set<String> added = new TreeSet<>(change.addedTexts());
 		Map<String, String> host = this.files.readOnHost(path,
 				Stream.concat(texts.keySet().stream(), added.stream()).toList(), context);
-		// a text that somebody has deleted stays away
+		// a text that somebody has deleted since the failure stays away
 		texts.keySet().retainAll(host.keySet());
 		FolderPlan plan = FolderPlan.ofTexts(texts, added, change.failed().texts(), host);
 		List<String> names = plan.rollBack(plan.paths()).stream().map(ProjectTree::nameOf).toList();

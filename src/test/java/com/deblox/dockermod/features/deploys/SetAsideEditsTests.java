@@ -48,6 +48,24 @@ class SetAsideEditsTests {
 	}
 
 	@Test
+	void rollbackBringsDeletedTextsBackAndTheScriptDeletesThemAgain() {
+		Map<String, String> before = Map.of("compose.yaml", withTexts("1"), "conf/kept", "kept", "conf/a", "a",
+				"conf/more/b", "b");
+		this.shop.host.folder.clear();
+		this.shop.host.folder.putAll(before);
+		assertThat(this.shop.deploy(before)).isEmpty();
+		assertThat(failNext(Map.of("compose.yaml", withTexts("2"), "conf/kept", "kept")))
+			.contains("has set aside the edits of conf/a, conf/more.");
+		assertThat(MemoryTree.below(this.shop.host.folder, "conf")).isEqualTo(MemoryTree.below(before, "conf"));
+		assertThat(this.shop.host.folder.values())
+			.anyMatch((text) -> text.endsWith("remove './conf/a'\nremove './conf/more'\n"));
+	}
+
+	private static String withTexts(String version) {
+		return Shop.FILE.formatted(version, version).replace("site.conf", "conf");
+	}
+
+	@Test
 	void previewNamesTheEditsUntilADeploySucceeds() throws Exception {
 		String edits = "The rollback of deploy 2 has set aside the edits of site/1, site/2, site/index.";
 		assertThat(fail(this.shop.files("2"))).contains(edits);
@@ -60,6 +78,10 @@ class SetAsideEditsTests {
 
 	private String fail(Map<String, String> edited) {
 		assertThat(this.shop.deploy("1")).isEmpty();
+		return failNext(edited);
+	}
+
+	private String failNext(Map<String, String> edited) {
 		this.shop.host.folder.clear();
 		this.shop.host.folder.putAll(edited);
 		this.shop.host.refuses = (request) -> request.path().toString().matches(".*/create.*shop-web.*");
