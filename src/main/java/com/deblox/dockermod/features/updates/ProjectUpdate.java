@@ -24,6 +24,7 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.routing.Cluster;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -187,13 +188,16 @@ final class ProjectUpdate {
 		for (ContainerDetails follower : followers) {
 			if (needs(follower).allMatch(ready::contains)) {
 				ready.add(follower);
-				if (!this.followed.contains(follower.name())
-						&& ((this.changing != null) ? this.changing.contains(follower.id()) : prepare(follower))) {
+				if (!this.followed.contains(follower.name()) && isChanging(follower)) {
 					together.withArrayProperty(SpecChange.FOLLOWERS).add(follower.name());
 				}
 			}
 		}
 		return together;
+	}
+
+	private boolean isChanging(ContainerDetails container) {
+		return (this.changing != null) ? this.changing.contains(container.id()) : prepare(container);
 	}
 
 	private boolean prepare(ContainerDetails container) {
@@ -214,9 +218,7 @@ final class ProjectUpdate {
 							? NodeResponse.Answered.of(EngineResponse.json(target(container).node(), CREATED,
 									JsonNodeFactory.instance.objectNode()
 										.put("Id", client(container).inspect(container.name()).id())))
-							: this.order.updater()
-								.replace(target(container), withFollowers(container, change), this.order.login(),
-										this.changing != null, this.order.context()));
+							: sendChange(container, change));
 		if (response instanceof NodeResponse.Answered answered && answered.createdId() != null) {
 			this.hasChanged = true;
 			this.restarts.putAll(started);
@@ -226,6 +228,20 @@ final class ProjectUpdate {
 				.forEach((name) -> this.followed.add(name.asString("")));
 		}
 		return response;
+	}
+
+	/** A replacement that stands in for a restart runs {@code pre_stop} as that would. */
+	private NodeResponse sendChange(ContainerDetails container, ObjectNode change) {
+		ObjectNode together = withFollowers(container, change);
+		ContainerDetails now = findToRestart(container);
+		if (now != null && now.status().equals("running")) {
+			List<JsonNode> preStop = this.order.lifecycle().hooks().find(now).preStop();
+			if (!preStop.isEmpty() && isChanging(container)) {
+				Lifecycle.run("In " + now.name() + ", the hook", preStop, now.id(), client(container));
+			}
+		}
+		return this.order.updater()
+			.replace(target(container), together, this.order.login(), this.changing != null, this.order.context());
 	}
 
 	/**
@@ -294,8 +310,8 @@ final class ProjectUpdate {
 	}
 
 	private NodeResponse restart(ContainerDetails container) {
-		ContainerDetails now = this.restarts.containsKey(container.id()) ? find(container) : null;
-		if (now == null || !now.isRunning() || !now.startedAt().equals(this.restarts.get(container.id()))) {
+		ContainerDetails now = findToRestart(container);
+		if (now == null) {
 			return NodeResponse.Answered
 				.of(EngineResponse.json(target(container).node(), Map.of("Id", container.id())));
 		}
@@ -307,6 +323,13 @@ final class ProjectUpdate {
 			throw new DaemonError(ex.status(),
 					container.name() + " does not run after its restart: " + ex.getMessage());
 		}
+	}
+
+	/** Inspects a container that still needs its restart. */
+	private @Nullable ContainerDetails findToRestart(ContainerDetails container) {
+		ContainerDetails now = this.restarts.containsKey(container.id()) ? find(container) : null;
+		return (now != null && now.isRunning() && now.startedAt().equals(this.restarts.get(container.id()))) ? now
+				: null;
 	}
 
 	private NodeResponse done(ContainerDetails container) {

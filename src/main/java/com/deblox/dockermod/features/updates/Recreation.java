@@ -116,8 +116,8 @@ final class Recreation {
 
 	/**
 	 * Stops the containers as the node, so that they keep their room in the owner's
-	 * limits for the new containers or for a rollback. As with compose, {@code pre_stop}
-	 * runs only in those that stop for another one.
+	 * limits for the new containers or for a rollback. As with compose 2,
+	 * {@code pre_stop} runs only in those that stop for another one.
 	 */
 	private void stop(ContainerDetails old, List<ContainerDetails> tied, Map<String, Hooks> hooks) {
 		this.lifecycle.stop(Stream.concat(tied.reversed().stream(), Stream.of(old)).toList(),

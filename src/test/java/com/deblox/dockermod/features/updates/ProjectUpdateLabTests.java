@@ -95,7 +95,7 @@ class ProjectUpdateLabTests extends LabTests {
 
 	@Test
 	@Tag("release-variants")
-	void updateRunsThePreStopOfAContainerInItsNamespaceAndEndsIfThatFails() throws IOException {
+	void updateRunsPreStopInWhatRestartsWithAnotherAndEndsIfThatFails() throws IOException {
 		up("""
 				x-logged: &logged
 				  {image: busybox, command: sleep 1000, volumes: [data:/data], SERVICE,
@@ -103,11 +103,12 @@ class ProjectUpdateLabTests extends LabTests {
 				services:
 				  vpn: {<<: *logged, environment: {NAME: vpn}}
 				  app: {<<: *logged, environment: {NAME: app}, network_mode: 'service:vpn'}
+				  client: {<<: *logged, environment: {NAME: client}, depends_on: {app: {condition: service_started, restart: true}}}
 				volumes: {data: {}}
 				""");
-		Dockermod update = Dockermod.run(node2, "update", "-e", "V=2", "shop-vpn-1");
+		Dockermod update = Dockermod.run(node2, "update", "-e", "V=2", "shop");
 		assertThat(update.status()).as(update.toString()).isZero();
-		assertThat(docker("exec", "shop-app-1", "cat", "/data/log")).isEqualTo("app");
+		assertThat(docker("exec", "shop-app-1", "cat", "/data/log").lines()).containsExactly("app", "client");
 
 		docker("exec", "shop-app-1", "touch", "/data/busy");
 		Set<String> before = idsOfEngines();
