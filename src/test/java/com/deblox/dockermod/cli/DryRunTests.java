@@ -238,7 +238,11 @@ class DryRunTests {
 		assertThat(run("restore --dry-run --leave b " + archive).lines())
 			.containsExactly("node1 would get these volumes: a");
 		assertThat(this.node.requests).endsWith("POST /cluster/backups/restore?dryRun=true&leave=b");
-		this.node.json("/cluster/backups/restore", "{\"checked\": false}");
+		// a node gives this answer only after the whole archive
+		this.node.on("/cluster/backups/restore", (exchange) -> {
+			exchange.getRequestBody().readAllBytes();
+			FakeNode.answer(exchange, 200, "{\"checked\": false}");
+		});
 		assertThat(run("restore --dry-run " + archive + " node1").err()).startsWith("The volume b exists");
 	}
 
