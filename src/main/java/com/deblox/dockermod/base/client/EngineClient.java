@@ -259,7 +259,7 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 		}
 	}
 
-	private boolean hasSameProcess(ContainerDetails before) {
+	public boolean hasSameProcess(ContainerDetails before) {
 		ContainerDetails now = find(before.id());
 		return now != null && now.hasProcess() && now.startedAt().equals(before.startedAt());
 	}

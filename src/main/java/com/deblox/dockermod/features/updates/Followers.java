@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.core.projects.Project;
@@ -56,10 +57,17 @@ record Followers(List<ContainerDetails> all) {
 	 * whose {@code pre_stop} has failed.
 	 */
 	Followers withoutUntouched(EngineClient client) {
-		return new Followers(this.all.stream().filter((before) -> {
-			ContainerDetails now = client.find(before.id());
-			return now == null || !now.isRunning() || !now.startedAt().equals(before.startedAt());
-		}).toList());
+		return new Followers(this.all.stream().filter((before) -> !isUntouched(before, client)).toList());
+	}
+
+	private static boolean isUntouched(ContainerDetails before, EngineClient client) {
+		try {
+			return client.hasSameProcess(before);
+		}
+		catch (DaemonError ex) {
+			// the rollback must go on, and restarts the follower to be safe
+			return false;
+		}
 	}
 
 	Set<String> names() {

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.updates;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -133,6 +134,29 @@ class RecreationTests {
 		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> recreate("GOOD"))
 			.withMessageContaining("side needs web, and does not run with its new container, so the old one is back")
 			.withMessageContaining("its health check fails");
+		assertThat(checkBothRun()).containsExactly(web, side);
+	}
+
+	@Test
+	void rollbackGoesOnWhenTheDaemonRefusesToInspectAFollower() {
+		String web = runWeb();
+		String side = runSide(web, "GOOD");
+		AtomicBoolean refuses = new AtomicBoolean();
+		EngineClient client = new EngineClient((request) -> {
+			List<String> path = request.path().segments();
+			if (path.equals(List.of("containers", web, "stop"))) {
+				refuses.set(true);
+			}
+			return (path.equals(List.of("containers", side, "json")) && refuses.getAndSet(false))
+					? EngineResponse.error(new NodeName("a"), 500, "busy") : this.daemon.execute(request);
+		}, RequestContext.ofNode());
+		ContainerDetails old = client.inspect(web);
+		assertThatExceptionOfType(DaemonError.class)
+			.isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE).run(old,
+					SpecChange.of(Requests.bytes("{\"env\": {\"A\": \"BAD\"}}")), Followers.of(old, client),
+					(culprit, reason) -> {
+					}))
+			.withMessageContaining("the old one is back");
 		assertThat(checkBothRun()).containsExactly(web, side);
 	}
 
