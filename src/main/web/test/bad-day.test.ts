@@ -5,12 +5,12 @@ import { locate } from '../src/compose/outline';
 import { withReplicas } from '../src/compose/replicas';
 import { KINDS } from '../src/objects/kinds';
 import { readable, timeOfDay } from '../src/shared/format';
-import { describeGroup, jobsOf } from '../src/shared/state';
+import { describeGroup, initServicesOf } from '../src/shared/state';
 
 const one = (more: Partial<Container> = {}) => ({ dockerInstance: 'a', state: 'running', labels: {}, ...more }) as Container;
 
 function group(...members: Container[]): string {
-  const { tone, text } = describeGroup(members, (host) => (host === 'lost' ? 'lost' : 'up'), jobsOf(members.map(({ labels }) => ({ Labels: labels }))));
+  const { tone, text } = describeGroup(members, (host) => (host === 'lost' ? 'lost' : 'up'), initServicesOf(members.map(({ labels }) => ({ Labels: labels }))));
   return `${tone}: ${text}`;
 }
 
@@ -24,10 +24,10 @@ test('a group is good only if all its containers run', () => {
   expect(group(stopped)).toBe('off: not running');
 });
 
-test('a job counts only if it has failed', () => {
+test('an init service counts only if it has failed', () => {
   const web = one({ labels: { 'com.docker.compose.depends_on': 'db:service_healthy:false,migrate:service_completed_successfully:false' } });
-  const job = (exitCode: number) => one({ state: 'exited', exitCode, labels: { 'com.docker.compose.service': 'migrate' } });
-  expect([group(web, job(0)), group(web, job(1))]).toEqual(['good: 1 running', 'bad: 1 of 2 running, 1 failed']);
+  const init = (exitCode: number) => one({ state: 'exited', exitCode, labels: { 'com.docker.compose.service': 'migrate' } });
+  expect([group(web, init(0)), group(web, init(1))]).toEqual(['good: 1 running', 'bad: 1 of 2 running, 1 failed']);
 });
 
 test('a message has the local time', () => {

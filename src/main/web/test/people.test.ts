@@ -22,7 +22,7 @@ test('an owner above a limit may do what needs no more of it', () => {
   expect(forecast([limit('memory', M, 2 * M)], { containers: [replicasOf({ Memory: M }, false)], networks: [], volumes: [] }, [])[0]?.isOver).toBe(false);
 });
 
-test('a project counts its anchors, variables, overrides, jobs and mounted files', () => {
+test('a project counts its anchors, variables, overrides, init services and mounted files', () => {
   const files = {
     '.env': 'SIZE="64m" # small\n',
     'site/a.conf': '',

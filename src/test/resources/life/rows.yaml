@@ -126,7 +126,7 @@ networks/aliases:
 networks/fixed:
   app: {networks: {default: {}, fixed: {ipv4_address: '${NET}.200'}}}
   top: {networks: {fixed: {ipam: {config: [{subnet: '${NET}.128/25'}]}}}}
-# The job ends when the others run, and so frees the lowest address.
+# The init service ends when the others run, and so frees the lowest address.
 # The network has a subnet, because only there does Docker let a client choose addresses.
 networks/dynamic:
   app: {depends_on: {setup: {condition: service_completed_successfully}}}

@@ -6,14 +6,14 @@
   import { nodes } from '../data/nodes.svelte';
   import type { Listed } from '../objects/kinds';
   import Badge from './Badge.svelte';
-  import { describeGroup, jobsOf } from './state';
+  import { describeGroup, initServicesOf } from './state';
 
   let { members }: { members: Container[] } = $props();
 
-  /** Only the labels of the other services tell a job from a service that somebody has stopped. */
+  /** Only the labels of the other services tell an init service from a service that somebody has stopped. */
   const project = $derived(members.find(({ state, exitCode }) => state === 'exited' && !exitCode)?.labels['com.docker.compose.project']);
   const listed = new Answer<Listed[]>(() => (project ? listingOf('containers/json', project) : ''));
-  const jobs = $derived(jobsOf(listed.value ?? []));
+  const initServices = $derived(initServicesOf(listed.value ?? []));
 </script>
 
-<Badge {...describeGroup(members, (host) => nodes.find(host)?.state ?? 'up', jobs)} />
+<Badge {...describeGroup(members, (host) => nodes.find(host)?.state ?? 'up', initServices)} />

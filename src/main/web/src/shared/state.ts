@@ -38,16 +38,16 @@ export function describe(container: Container, node: NodeState): Description {
 }
 
 /** The services of a project that others wait for until they have ended. */
-export function jobsOf(members: { Labels?: Record<string, string> | null }[]): Set<string> {
+export function initServicesOf(members: { Labels?: Record<string, string> | null }[]): Set<string> {
   return new Set(members.flatMap(({ Labels }) => Labels?.['com.docker.compose.depends_on']?.match(/[^,:]+(?=:service_completed_successfully)/g) ?? []));
 }
 
 /**
  * The state of a service, a project, or the containers of a host. It is as bad as the worst of them, and good only if
- * all run. A job that has succeeded does not count.
+ * all run. An init service that has succeeded does not count.
  */
-export function describeGroup(members: Container[], stateOf: (host: string) => NodeState, jobs = new Set<string>()): Summary {
-  const counted = members.filter(({ state, exitCode, labels }) => state !== 'exited' || exitCode || !jobs.has(labels['com.docker.compose.service'] ?? ''));
+export function describeGroup(members: Container[], stateOf: (host: string) => NodeState, initServices = new Set<string>()): Summary {
+  const counted = members.filter(({ state, exitCode, labels }) => state !== 'exited' || exitCode || !initServices.has(labels['com.docker.compose.service'] ?? ''));
   if (counted.length === 0) {
     return { shape: 'off', text: members.length > 0 ? 'completed' : 'no containers', tone: 'off' };
   }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * Streams an unchanged project with a built image and 1,000 files into restic twice, as
- * the nightly job does. Its data is random, so compression hides nothing.
+ * the nightly run does. Its data is random, so compression hides nothing.
  */
 final class BackupGrowthMeasurement {
 

@@ -18,7 +18,7 @@ final class LifeComparison {
 	/** The exit status of a command that names what it has left undone. */
 	static final int INCOMPLETE = 4;
 
-	/** A job may not have ended yet, or a name may not be known yet. */
+	/** An init service may not have ended yet, or a name may not be known yet. */
 	private static final int LOOKS = 3;
 
 	private static final LifeRow HOSTNAME = LifeRow.named("hostname");

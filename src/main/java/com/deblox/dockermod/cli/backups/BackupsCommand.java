@@ -52,7 +52,7 @@ public final class BackupsCommand implements Callable<Integer> {
 
 	@Option(names = "--directory", paramLabel = "FOLDER", scope = ScopeType.INHERIT,
 			description = "The folder in which this host's node starts (default: /etc/dockermod)")
-	private Path directory = Path.of(JobSettings.FOLDER);
+	private Path directory = Path.of(NightlySettings.FOLDER);
 
 	@Override
 	public Integer call() {
@@ -68,12 +68,12 @@ public final class BackupsCommand implements Callable<Integer> {
 		return ExitStatus.SUCCESS;
 	}
 
-	private Repository repository(JobSettings settings) {
+	private Repository repository(NightlySettings settings) {
 		return new Repository(settings, this.parent.environment(), this.parent.err());
 	}
 
-	private JobSettings settings() {
-		return JobSettings.of(this.directory, this.parent.environment()).withPassword(this.parent.environment());
+	private NightlySettings settings() {
+		return NightlySettings.of(this.directory, this.parent.environment()).withPassword(this.parent.environment());
 	}
 
 	@Command(
@@ -81,12 +81,12 @@ public final class BackupsCommand implements Callable<Integer> {
 	int setup(@Parameters(paramLabel = "REPOSITORY", description = REPOSITORY_HELP) String location,
 			@Option(names = "--password-file", paramLabel = "FILE",
 					description = PASSWORD_HELP) @Nullable Path passwordFile,
-			@Mixin JobOptions options) {
+			@Mixin NightlyOptions options) {
 		NightlyClient client = new NightlyClient(this.parent::node);
 		String cluster = client.clusterId();
 		DryRun.checkCreatable(this.directory);
-		JobSettings settings = options
-			.addTo(JobSettings.at(location, passwordFile, this.directory, this.parent.environment()));
+		NightlySettings settings = options
+			.addTo(NightlySettings.at(location, passwordFile, this.directory, this.parent.environment()));
 		if (options.dryRun) {
 			return say("This host would back up the cluster to " + settings + " each night, with the settings in "
 					+ settings.file() + ".");
@@ -101,7 +101,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			.ifPresent((folder) -> this.parent.err()
 				.printNow(
 						"Warning: " + folder + " is lost with this host, unless it is mounted from another machine."));
-		if (settings.has(JobSettings.LIVE)) {
+		if (settings.has(NightlySettings.LIVE)) {
 			say("Containers keep running, so give each database its backup label.");
 		}
 		else {
@@ -112,7 +112,7 @@ public final class BackupsCommand implements Callable<Integer> {
 				: "This host has no timer of the package, so let cron run 'dockermod backups run --unless-done' each night.");
 	}
 
-	private void checkUnattended(JobSettings settings) {
+	private void checkUnattended(NightlySettings settings) {
 		try {
 			repository(settings).unattended().run("cat", "config", "--no-lock", "--no-cache");
 		}
@@ -129,8 +129,9 @@ public final class BackupsCommand implements Callable<Integer> {
 	}
 
 	/** Creates the repository unless it exists, and returns the settings that open it. */
-	private JobSettings create(JobSettings given) {
-		JobSettings settings = given.hasPassword() ? given : given.with(JobSettings.PASSWORD, UUID.randomUUID());
+	private NightlySettings create(NightlySettings given) {
+		NightlySettings settings = given.hasPassword() ? given
+				: given.with(NightlySettings.PASSWORD, UUID.randomUUID());
 		try {
 			repository(settings).run("init");
 		}
@@ -140,7 +141,7 @@ public final class BackupsCommand implements Callable<Integer> {
 				say("No new repository was created. " + notCreated.getMessage());
 			}
 			try {
-				JobSettings existing = given.withPassword(this.parent.environment());
+				NightlySettings existing = given.withPassword(this.parent.environment());
 				repository(existing).run("cat", "config", "--no-lock");
 				return existing;
 			}
@@ -153,17 +154,17 @@ public final class BackupsCommand implements Callable<Integer> {
 		say("Created the repository " + settings
 				+ ". Keep its address and its password outside the cluster: nobody can restore without them.");
 		say(given.hasPassword() ? "Its password is the one that this host was given."
-				: "Password: " + settings.variables().get(JobSettings.PASSWORD));
+				: "Password: " + settings.variables().get(NightlySettings.PASSWORD));
 		return settings;
 	}
 
 	@Command(
 			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options override those of the setup.")
-	int run(@Mixin JobOptions options, @Option(names = "--unless-done",
+	int run(@Mixin NightlyOptions options, @Option(names = "--unless-done",
 			description = "Skip what another run, as on a second host, has saved within the last 30 minutes") boolean unlessDone) {
-		NightlyJob job = new NightlyJob(new NightlyClient(this.parent::node), options.addTo(settings()),
+		NightlyRun night = new NightlyRun(new NightlyClient(this.parent::node), options.addTo(settings()),
 				this.parent.environment(), new BackupOutput(this.parent.out(), this.parent.err()));
-		return options.dryRun ? job.preview() : job.run(unlessDone);
+		return options.dryRun ? night.preview() : night.run(unlessDone);
 	}
 
 	@Command(
@@ -190,7 +191,7 @@ public final class BackupsCommand implements Callable<Integer> {
 		Repository repository = repository(settings());
 		List<StoredBackup> all = repository.backups();
 		StoredBackup backup = RestoreSource.choose(all, project, at, this.parent.environment().clock());
-		// a job saves the cluster after its archives
+		// a run saves the cluster after its archives
 		byte[] value = all.stream()
 			.filter((one) -> one.subject().equals(StoredBackup.CLUSTER) && one.time().isAfter(backup.time()))
 			.findFirst()
@@ -214,7 +215,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	}
 
 	/** The options that a setup stores for each run. */
-	static final class JobOptions {
+	static final class NightlyOptions {
 
 		@Option(names = "--try",
 				description = "Start each project's backup as an isolated copy, and remove that copy again")
@@ -231,11 +232,11 @@ public final class BackupsCommand implements Callable<Integer> {
 		@Option(names = "--dry-run", description = DryRun.HELP)
 		private boolean dryRun;
 
-		JobSettings addTo(JobSettings settings) {
-			JobSettings added = settings
-				.with(JobSettings.TRY, (this.tries != null) ? this.tries : settings.has(JobSettings.TRY))
-				.with(JobSettings.LIVE, (this.live != null) ? this.live : settings.has(JobSettings.LIVE));
-			return ((this.weeks != null) ? added.with(JobSettings.WEEKS, this.weeks) : added).checked();
+		NightlySettings addTo(NightlySettings settings) {
+			NightlySettings added = settings
+				.with(NightlySettings.TRY, (this.tries != null) ? this.tries : settings.has(NightlySettings.TRY))
+				.with(NightlySettings.LIVE, (this.live != null) ? this.live : settings.has(NightlySettings.LIVE));
+			return ((this.weeks != null) ? added.with(NightlySettings.WEEKS, this.weeks) : added).checked();
 		}
 
 	}

@@ -45,8 +45,8 @@ public final class ClusterRestore {
 	private Map<String, String> hosts = Map.of();
 
 	/** Reads the repository, and needs no node yet. */
-	public ClusterRestore(NightlyClient client, JobSettings settings, CliEnvironment environment, BackupOutput output,
-			String at, List<String> skipped, Map<String, String> chosenHosts) {
+	public ClusterRestore(NightlyClient client, NightlySettings settings, CliEnvironment environment,
+			BackupOutput output, String at, List<String> skipped, Map<String, String> chosenHosts) {
 		this.output = output;
 		this.repository = new Repository(settings, environment, output.err());
 		this.client = client;

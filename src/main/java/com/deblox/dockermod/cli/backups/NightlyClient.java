@@ -22,7 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The requests of the nightly job, and of the restores from its repository.
+ * The requests of the nightly run, and of the restores from its repository.
  */
 public final class NightlyClient {
 
@@ -136,7 +136,7 @@ public final class NightlyClient {
 		return CliJson.text(ask("POST", path("copy").with("owner", owner).with("node", host), null), "name");
 	}
 
-	/** Removes all recorded copies, also those of another job. */
+	/** Removes all recorded copies, also those of another run. */
 	void removeCopies() {
 		ask("DELETE", path("copy"), null);
 	}

@@ -16,9 +16,9 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.LinePrinter;
 
 /**
- * Lets one nightly job, or one restore of the cluster, run at a time. The work calls
- * {@link #confirm()} before each step. A step that has begun goes on, under the locks of
- * restic and the holds of the nodes.
+ * Lets only one nightly run, or one restore of the cluster, work at a time. The work
+ * calls {@link #confirm()} before each step. A step that has begun goes on, under the
+ * locks of restic and the holds of the nodes.
  */
 final class NightlyLease {
 
@@ -47,7 +47,10 @@ final class NightlyLease {
 		this.err = err;
 	}
 
-	/** Waits until no other job runs, and keeps the next one waiting during the work. */
+	/**
+	 * Waits until no other run is under way, and keeps the next one waiting during the
+	 * work.
+	 */
 	int holdDuring(IntSupplier work) {
 		acquire();
 		this.renewed = this.clock.instant();

@@ -61,7 +61,7 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 			boolean isWanted = !unwanted.contains(subject);
 			StoredBackup backup = StoredBackup.choose(all.getOrDefault(subject, List.of()), time, clock).orElse(null);
 			if (backup != null) {
-				// a job that has died saved no cluster's part after its archives
+				// a run that has died saved no cluster's part after its archives
 				((isWanted && (existed.contains(subject) || backup.time().isAfter(snapshot.time()))) ? plan.backups
 						: plan.leftOut)
 					.add(backup);

@@ -38,7 +38,7 @@ final class Repository {
 
 	private static final int CHECKED_PARTS = 28;
 
-	private final JobSettings settings;
+	private final NightlySettings settings;
 
 	private final CliEnvironment environment;
 
@@ -46,7 +46,7 @@ final class Repository {
 
 	private Duration patience = LOCK_TIME;
 
-	Repository(JobSettings settings, CliEnvironment environment, LinePrinter err) {
+	Repository(NightlySettings settings, CliEnvironment environment, LinePrinter err) {
 		this.settings = settings;
 		this.environment = environment;
 		this.err = err;
@@ -173,7 +173,7 @@ final class Repository {
 	 * Forgets old backups. restic counts from the newest snapshot of each file, so only
 	 * complete backups of the same subject displace a complete one. The last one that has
 	 * passed a try stays, too.
-	 * @param before the snapshots of earlier jobs, the oldest first
+	 * @param before the snapshots of earlier runs, the oldest first
 	 */
 	void tidy(List<StoredBackup> before) {
 		// a copy that has run proves more than the checksums of a later backup
@@ -189,7 +189,7 @@ final class Repository {
 					proven.values().stream())
 				.toArray(String[]::new));
 		}
-		// their jobs have died
+		// their runs have died
 		before.stream().filter((one) -> !one.hasResult()).forEach((one) -> runAlone("forget", one.id()));
 		runAlone("prune");
 	}
@@ -221,7 +221,7 @@ final class Repository {
 		}
 	}
 
-	/** Returns the bytes that a job leaves free on a disk. */
+	/** Returns the bytes that a run leaves free on a disk. */
 	static long reserveOf(long total) {
 		return Math.clamp(total / 20, 256L << 20, 5L << 30);
 	}

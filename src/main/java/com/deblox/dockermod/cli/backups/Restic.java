@@ -24,7 +24,7 @@ import com.deblox.dockermod.cli.output.CliJson;
  */
 final class Restic extends BulkStream {
 
-	/** A storage that hangs must not keep the next night's job from starting. */
+	/** A storage that hangs must not keep the next night's run from starting. */
 	private static final Duration LIMIT = Duration.ofHours(20);
 
 	private static final int LAST_LINES = 4;
@@ -35,7 +35,7 @@ final class Restic extends BulkStream {
 
 	private final CompletableFuture<String> errors;
 
-	Restic(JobSettings settings, CliEnvironment environment, List<String> arguments) throws IOException {
+	Restic(NightlySettings settings, CliEnvironment environment, List<String> arguments) throws IOException {
 		Path program = environment.program("restic");
 		if (program == null) {
 			throw new IOException("restic is not installed: run 'apt install restic'");

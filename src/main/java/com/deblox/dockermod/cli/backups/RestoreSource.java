@@ -30,7 +30,7 @@ final class RestoreSource {
 			return BackupInput.read(file, environment, reader);
 		}
 		Repository repository = new Repository(
-				JobSettings.of(Path.of(JobSettings.FOLDER), environment).withPassword(environment), environment,
+				NightlySettings.of(Path.of(NightlySettings.FOLDER), environment).withPassword(environment), environment,
 				command.err());
 		if (this.chosen == null) {
 			List<StoredBackup> all = repository.backups();

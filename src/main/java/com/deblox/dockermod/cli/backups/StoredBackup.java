@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  */
 record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
-	/** Marks the snapshots that the job may forget. */
+	/** Marks the snapshots that the run may forget. */
 	static final String OURS = "dockermod";
 
 	static final String COMPLETE = "result=complete";
@@ -97,12 +97,12 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return Long.parseLong("0" + value("size"));
 	}
 
-	/** Returns how long the backup took, or zero if its job has not noted that. */
+	/** Returns how long the backup took, or zero if its run has not noted that. */
 	Duration duration() {
 		return Duration.ofSeconds(Long.parseLong("0" + value("seconds")));
 	}
 
-	/** Without a result, its job has died or still runs, and the file can be cut off. */
+	/** Without a result, its run has died or is not over, and the file can be cut off. */
 	boolean hasResult() {
 		return !value("result").isEmpty();
 	}

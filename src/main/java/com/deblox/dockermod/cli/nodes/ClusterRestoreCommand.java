@@ -17,8 +17,8 @@ import com.deblox.dockermod.cli.backups.BackupOutput;
 import com.deblox.dockermod.cli.backups.BackupsCommand;
 import com.deblox.dockermod.cli.backups.ClusterBackup;
 import com.deblox.dockermod.cli.backups.ClusterRestore;
-import com.deblox.dockermod.cli.backups.JobSettings;
 import com.deblox.dockermod.cli.backups.NightlyClient;
+import com.deblox.dockermod.cli.backups.NightlySettings;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.domains.IngressCommand;
@@ -88,7 +88,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 			.map(this::destination)
 			.map((host) -> Server.logIn(host, command.environment()))
 			.toList();
-		JobSettings settings = JobSettings
+		NightlySettings settings = NightlySettings
 			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())
 			.withPassword(command.environment());
 		NightlyClient client = new NightlyClient(command::node);
@@ -185,7 +185,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 	}
 
 	/** Returns whether the node runs with the new files. */
-	private boolean startFirstHost(ClusterSettings first, ClusterBackup backup, JobSettings settings) {
+	private boolean startFirstHost(ClusterSettings first, ClusterBackup backup, NightlySettings settings) {
 		ClusterFolder folder = this.cluster.folder();
 		settings.write();
 		try {

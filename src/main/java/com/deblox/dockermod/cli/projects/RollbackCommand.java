@@ -99,7 +99,7 @@ public final class RollbackCommand implements Callable<Integer> {
 		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
 		request.set("logins",
 				new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(imagesOfTarget(deploys)));
-		this.skipped.forEach((job) -> request.withArrayProperty("skip").add(job));
+		this.skipped.forEach((init) -> request.withArrayProperty("skip").add(init));
 		JsonNode preview = run.preview("rollback", this.node, this.to, request);
 		deploys.valueStream()
 			.filter((deploy) -> deploy.path("number").equals(preview.path("rollbackTo")))

@@ -37,7 +37,7 @@ public enum Capability {
 	/** It restores a project as a deploy, and rolls the data of such a deploy back. */
 	RESTORE_DEPLOYS,
 
-	/** It tries a nightly backup, and removes the copy of a job that has died. */
+	/** It tries a nightly backup, and removes the copy of a run that has died. */
 	BACKUP_TRIES,
 
 	/**

@@ -24,7 +24,7 @@ public record Dependency(String service, String condition, boolean restarts) {
 	/** The condition for a service that must be healthy. */
 	public static final String HEALTHY = "service_healthy";
 
-	/** The condition for a job, which must end with the exit code 0. */
+	/** The condition for an init service, which must end with the exit code 0. */
 	public static final String COMPLETED = "service_completed_successfully";
 
 	/** Reads the label of a container. Older versions of compose write fewer parts. */

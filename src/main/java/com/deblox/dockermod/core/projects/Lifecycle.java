@@ -27,7 +27,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) {
 
-	/** The longest wait for a job or a hook of the administrators. */
+	/** The longest wait for an init service or a hook of the administrators. */
 	private static final Duration LONGEST = Duration.ofHours(1);
 
 	private static final Duration INTERVAL = Duration.ofMillis(250);
@@ -88,9 +88,12 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) 
 		}
 	}
 
-	/** Waits until a job has ended, and returns it. Its restart policy can repeat it. */
-	public static ContainerDetails awaitEnd(ContainerDetails job, EngineClient client) {
-		return await(() -> client.inspect(job.id()), (now) -> !now.isRunningOrRestarting(), job, client);
+	/**
+	 * Waits until an init service has ended, and returns it. Its restart policy can
+	 * repeat it.
+	 */
+	public static ContainerDetails awaitEnd(ContainerDetails init, EngineClient client) {
+		return await(() -> client.inspect(init.id()), (now) -> !now.isRunningOrRestarting(), init, client);
 	}
 
 	private static <T> T await(Supplier<T> ask, Predicate<T> isOver, ContainerDetails container, EngineClient client) {

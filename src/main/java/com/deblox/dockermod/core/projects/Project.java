@@ -76,7 +76,7 @@ public record Project(List<ContainerDetails> containers) {
 	}
 
 	/** Whether a container runs to its end before another one starts. */
-	public boolean isJob(ContainerView container) {
+	public boolean isInitService(ContainerView container) {
 		return isNeeded(container, Dependency.COMPLETED);
 	}
 
@@ -117,7 +117,7 @@ public record Project(List<ContainerDetails> containers) {
 	 * Refuses to stop and start a container that would then do its work a second time.
 	 */
 	public void checkRestartable(ContainerDetails container) {
-		if (container.isRunningOrRestarting() && (isOneOff(container) || isJob(container))) {
+		if (container.isRunningOrRestarting() && (isOneOff(container) || isInitService(container))) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					container.name() + " is " + (isOneOff(container) ? "a one-off command" : "an init service")
 							+ " of compose, and would start again from its beginning: wait for its end");
@@ -125,13 +125,13 @@ public record Project(List<ContainerDetails> containers) {
 	}
 
 	/**
-	 * Names each container that ran, and whose successor or itself does not run now. Jobs
-	 * and one-off commands may have ended.
+	 * Names each container that ran, and whose successor or itself does not run now. Init
+	 * services and one-off commands may have ended.
 	 * @param now inspects what has the name of a container now, or returns {@code null}
 	 */
 	public List<String> findStopped(Function<ContainerDetails, @Nullable ContainerDetails> now) {
 		return this.containers.stream()
-			.filter((one) -> one.hasProcess() && !isOneOff(one) && !isJob(one) && !one.hasAutoRemove())
+			.filter((one) -> one.hasProcess() && !isOneOff(one) && !isInitService(one) && !one.hasAutoRemove())
 			.flatMap((one) -> Stream.ofNullable(describeStopped(one.name(), now.apply(one))))
 			.toList();
 	}

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the copy with which a job has tried a backup: when the job asks, and when the
- * copy has outlived the job's lease. It removes only the copies that the cluster has
+ * Removes the copy with which a run has tried a backup: when the run asks, and when the
+ * copy has outlived the run's lease. It removes only the copies that the cluster has
  * recorded, each of which had a new, random name.
  */
 public final class CopyRemoval implements AutoCloseable {
@@ -34,7 +34,7 @@ public final class CopyRemoval implements AutoCloseable {
 
 	private final NightlyBackups nightly;
 
-	private final JobLease lease;
+	private final RunLease lease;
 
 	private final DataHosts hosts;
 
@@ -48,7 +48,7 @@ public final class CopyRemoval implements AutoCloseable {
 		.every(Duration.ofSeconds(20))
 		.onFailure((ex) -> logger.debug("The copy of a backup stays for now: {}", ex.toString()));
 
-	CopyRemoval(NightlyBackups nightly, JobLease lease, DataHosts hosts, ProjectCatalog catalog, SecretStore secrets,
+	CopyRemoval(NightlyBackups nightly, RunLease lease, DataHosts hosts, ProjectCatalog catalog, SecretStore secrets,
 			Holds holds) {
 		this.nightly = nightly;
 		this.lease = lease;

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Serves the nightly job and the restore of a cluster, only to administrators.
+ * Serves the nightly run and the restore of a cluster, only to administrators.
  */
 @ApiController
 class NightlyController {
@@ -39,7 +39,7 @@ class NightlyController {
 
 	private final NightlyBackups nightly;
 
-	private final JobLease lease;
+	private final RunLease lease;
 
 	private final CopyRemoval copies;
 
@@ -47,7 +47,7 @@ class NightlyController {
 
 	private final RoleRights rights;
 
-	NightlyController(NightlyBackups nightly, JobLease lease, CopyRemoval copies, List<ClusterState> parts,
+	NightlyController(NightlyBackups nightly, RunLease lease, CopyRemoval copies, List<ClusterState> parts,
 			RoleRights rights) {
 		this.nightly = nightly;
 		this.lease = lease;

@@ -1,7 +1,7 @@
 /**
- * The nodes' side of the nightly backup, whose job is a command: the cluster's own state,
- * the lease that admits one job at a time, the problem of a missed night, and the removal
- * of the copy with which a job tries a backup.
+ * The nodes' side of the nightly backup, which a command runs: the cluster's own state,
+ * the lease that admits one run at a time, the problem of a missed night, and the removal
+ * of the copy with which a run tries a backup.
  * <p>
  * No node runs restic, so no node has the credentials that could delete the backups.
  */

@@ -125,13 +125,13 @@ final class AutomaticUpdates implements AutoCloseable {
 			UpdatePlan plan = this.updater.plan(targets.stream().filter((target) -> isWanted(target, context)).toList(),
 					JsonNodeFactory.instance.objectNode(), null, context,
 					new Round(round, context, this.audit, this.lock));
-			List<UpdateStep> failedJobs = new ArrayList<>();
+			List<UpdateStep> failedInitServices = new ArrayList<>();
 			try (plan) {
 				for (UpdateStep step : plan.steps()) {
 					boolean isDue = !this.threads.isShutdown() && (step.kind() == UpdateStep.Kind.RESTART
-							|| failedJobs.stream().noneMatch((job) -> plan.isAfter(step, job)));
-					if (isDue && !run(step, context) && step.kind() == UpdateStep.Kind.JOB) {
-						failedJobs.add(step);
+							|| failedInitServices.stream().noneMatch((init) -> plan.isAfter(step, init)));
+					if (isDue && !run(step, context) && step.kind() == UpdateStep.Kind.INIT) {
+						failedInitServices.add(step);
 					}
 				}
 			}
@@ -197,7 +197,10 @@ final class AutomaticUpdates implements AutoCloseable {
 							.collect(Collectors.toSet()));
 	}
 
-	/** Audits one owner's updates, and skips the services and jobs that have failed. */
+	/**
+	 * Audits one owner's updates, and skips the services and init services that have
+	 * failed.
+	 */
 	private record Round(String name, RequestContext context, UpdateAudit audit,
 			ServiceUpdateLock lock) implements UpdatePlan.Around {
 
@@ -207,7 +210,7 @@ final class AutomaticUpdates implements AutoCloseable {
 		}
 
 		@Override
-		public boolean repeatsFailedJobs() {
+		public boolean repeatsFailedInitServices() {
 			return false;
 		}
 

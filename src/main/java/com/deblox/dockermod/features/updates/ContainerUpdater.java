@@ -99,9 +99,9 @@ public final class ContainerUpdater {
 	}
 
 	/**
-	 * Updates a container with the jobs and restarts that it needs, and waits until the
-	 * new one runs. If it does not run, the old one runs again, and the response says
-	 * why.
+	 * Updates a container with the init services and restarts that it needs, and waits
+	 * until the new one runs. If it does not run, the old one runs again, and the
+	 * response says why.
 	 * @param change the changes: {@code image}, {@code env}, {@code spec} and
 	 * {@code keepImage}. Without them, the container gets the newest image of its tag
 	 * @param registryAuth the credentials for the pull, or {@code null} for those of this

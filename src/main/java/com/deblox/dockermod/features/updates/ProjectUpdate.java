@@ -31,9 +31,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Updates the chosen containers of one compose project as {@code docker compose up}
- * would: in the order of their dependencies, after their jobs, and with the restarts that
- * the file asks for. A standalone container is a project of its own. For one thread at a
- * time.
+ * would: in the order of their dependencies, after their init services, and with the
+ * restarts that the file asks for. A standalone container is a project of its own. For
+ * one thread at a time.
  */
 final class ProjectUpdate {
 
@@ -54,7 +54,7 @@ final class ProjectUpdate {
 
 	private final List<String> notes = new ArrayList<>();
 
-	/** The ids of the containers to replace. The first job's step finds them. */
+	/** The ids of the containers to replace. The first init service's step finds them. */
 	private @Nullable Set<String> changing;
 
 	/**
@@ -120,8 +120,8 @@ final class ProjectUpdate {
 			.collect(Collectors.toMap(this::target, (one) -> one));
 	}
 
-	private boolean isNeededJob(ContainerDetails container) {
-		return this.project.isJob(container)
+	private boolean isNeededInitService(ContainerDetails container) {
+		return this.project.isInitService(container)
 				&& ((isChosen(container) && container.isRunningOrRestarting()) || this.project.after(container)
 					.stream()
 					.anyMatch((one) -> isChosen(one) && one.isRunningOrRestarting()));
@@ -130,8 +130,8 @@ final class ProjectUpdate {
 	List<UpdateStep> steps() {
 		List<UpdateStep> steps = new ArrayList<>();
 		for (ContainerDetails container : this.startOrder) {
-			if (isNeededJob(container)) {
-				steps.add(new UpdateStep(target(container), UpdateStep.Kind.JOB, () -> runJob(container)));
+			if (isNeededInitService(container)) {
+				steps.add(new UpdateStep(target(container), UpdateStep.Kind.INIT, () -> runInitService(container)));
 				continue;
 			}
 			if (isChosen(container)) {
@@ -140,8 +140,8 @@ final class ProjectUpdate {
 			}
 			if (container.isRunning() && this.project.containers()
 				.stream()
-				.anyMatch(
-						(other) -> (isChosen(other) || isNeededJob(other)) && Project.restartsWith(container, other))) {
+				.anyMatch((other) -> (isChosen(other) || isNeededInitService(other))
+						&& Project.restartsWith(container, other))) {
 				steps.add(new UpdateStep(target(container), UpdateStep.Kind.RESTART, () -> restart(container)));
 			}
 		}
@@ -169,8 +169,10 @@ final class ProjectUpdate {
 	}
 
 	private Stream<ContainerDetails> chosenFollowers(ContainerDetails container) {
-		return (!isChosen(container) || this.project.isJob(container)) ? Stream.empty()
-				: this.project.usersOf(container).stream().filter((one) -> isChosen(one) && !this.project.isJob(one));
+		return (!isChosen(container) || this.project.isInitService(container)) ? Stream.empty()
+				: this.project.usersOf(container)
+					.stream()
+					.filter((one) -> isChosen(one) && !this.project.isInitService(one));
 	}
 
 	/**
@@ -245,50 +247,50 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Runs a job if it or one of its dependents changes. All images are pulled first, so
-	 * that no migration runs for a version whose image is missing.
+	 * Runs an init service if it or one of its dependents changes. All images are pulled
+	 * first, so that no migration runs for a version whose image is missing.
 	 */
-	private NodeResponse runJob(ContainerDetails job) {
+	private NodeResponse runInitService(ContainerDetails init) {
 		if (this.changing == null) {
 			this.changing = this.project.containers()
 				.stream()
-				.filter((one) -> (isChosen(one) || isNeededJob(one)) && prepare(one))
+				.filter((one) -> (isChosen(one) || isNeededInitService(one)) && prepare(one))
 				.map(DockerObject::id)
 				.collect(Collectors.toSet());
 		}
 		Set<String> changing = this.changing;
-		if (!changing.contains(job.id())
-				&& this.project.after(job).stream().noneMatch((one) -> changing.contains(one.id()))) {
-			return NodeResponse.Answered.of(EngineResponse.json(target(job).node(), Map.of("Id", job.id())));
+		if (!changing.contains(init.id())
+				&& this.project.after(init).stream().noneMatch((one) -> changing.contains(one.id()))) {
+			return NodeResponse.Answered.of(EngineResponse.json(target(init).node(), Map.of("Id", init.id())));
 		}
-		EngineClient client = client(job);
-		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).exitCode(0);
-		if (code != 0 && !changing.contains(job.id()) && !this.order.around().repeatsFailedJobs()) {
-			throw new DaemonError(ErrorCode.CONFLICT.status(), "The init service " + job.name()
+		EngineClient client = client(init);
+		int code = Lifecycle.awaitEnd(client.inspect(init.name()), client).exitCode(0);
+		if (code != 0 && !changing.contains(init.id()) && !this.order.around().repeatsFailedInitServices()) {
+			throw new DaemonError(ErrorCode.CONFLICT.status(), "The init service " + init.name()
 					+ " has failed with this image before: 'dockermod update' tries it again");
 		}
-		NodeResponse replaced = changing.contains(job.id()) ? replace(job, changeOf(job)) : null;
+		NodeResponse replaced = changing.contains(init.id()) ? replace(init, changeOf(init)) : null;
 		if (replaced != null && replaced.isError()) {
 			return replaced;
 		}
-		ContainerDetails now = client.inspect(job.name());
+		ContainerDetails now = client.inspect(init.name());
 		client.start(now.id());
 		if (Lifecycle.awaitEnd(now, client).exitCode(1) != 0) {
 			try {
 				new StartupCheck(client).await(now.id());
 			}
 			catch (DaemonError ex) {
-				throw new DaemonError(ex.status(), "The init service " + job.name()
+				throw new DaemonError(ex.status(), "The init service " + init.name()
 						+ " has failed, so what depends on it stays as it is: " + ex.getMessage());
 			}
 		}
-		return done(job);
+		return done(init);
 	}
 
 	/**
-	 * Returns the change for a container. A job that the client has not chosen gets the
-	 * new image if a chosen container has the job's image, and the new variables if the
-	 * whole project gets them.
+	 * Returns the change for a container. An init service that the client has not chosen
+	 * gets the new image if a chosen container has the init service's image, and the new
+	 * variables if the whole project gets them.
 	 */
 	private ObjectNode changeOf(ContainerDetails container) {
 		ObjectNode change = this.order.change().deepCopy();

@@ -137,8 +137,10 @@ final class UpdatePlan implements AutoCloseable {
 
 		NodeResponse run(UpdateTarget target, Supplier<NodeResponse> update);
 
-		/** Whether the update repeats a job that has failed with the same image. */
-		default boolean repeatsFailedJobs() {
+		/**
+		 * Whether the update repeats an init service that has failed with the same image.
+		 */
+		default boolean repeatsFailedInitServices() {
 			return true;
 		}
 

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.updates;
 
-import java.util.Locale;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.DaemonError;
@@ -13,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
  * One step of an update.
  *
  * @param work does the step, and answers with 201 for a new container, with 200 if
- * nothing had to change, and with 204 after a job or a restart
+ * nothing had to change, and with 204 after an init service or a restart
  */
 record UpdateStep(UpdateTarget target, Kind kind, Supplier<NodeResponse> work) {
 
@@ -32,7 +31,12 @@ record UpdateStep(UpdateTarget target, Kind kind, Supplier<NodeResponse> work) {
 
 	ObjectNode toJson() {
 		ObjectNode json = this.target.toJson();
-		return (this.kind == Kind.UPDATE) ? json : json.put("step", this.kind.name().toLowerCase(Locale.ROOT));
+		return switch (this.kind) {
+			case UPDATE -> json;
+			// the released name of this step
+			case INIT -> json.put("step", "job");
+			case RESTART -> json.put("step", "restart");
+		};
 	}
 
 	/** What a step does to its container. */
@@ -41,8 +45,8 @@ record UpdateStep(UpdateTarget target, Kind kind, Supplier<NodeResponse> work) {
 		/** Replaces a chosen container. */
 		UPDATE,
 
-		/** Updates a job, and runs it to its end. */
-		JOB,
+		/** Updates an init service, and runs it to its end. */
+		INIT,
 
 		/** Restarts a container if one that it depends on was replaced. */
 		RESTART

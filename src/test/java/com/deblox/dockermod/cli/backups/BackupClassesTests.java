@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BackupClassesTests {
 
-	private static final String FOLDER = NightlyJob.class.getPackageName();
+	private static final String FOLDER = NightlyRun.class.getPackageName();
 
 	@Test
 	void filesHaveNoCycle() {

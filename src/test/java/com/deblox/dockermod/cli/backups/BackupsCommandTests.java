@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The nightly job and its restores, with real restic and a fake node. Each start of
+ * The nightly run and its restores, with real restic and a fake node. Each start of
  * restic takes half a second for its key, which is too slow for the fast tests.
  */
 @Tag("release-variants")
@@ -102,7 +102,7 @@ class BackupsCommandTests {
 	}
 
 	@Test
-	void wrongNumberOfWeeksIsRefusedBeforeTheJobBegins() throws IOException {
+	void wrongNumberOfWeeksIsRefusedBeforeTheRunBegins() throws IOException {
 		setUp();
 		Files.writeString(this.folder.resolve("nightly.env"), "export BACKUP_KEEP_WEEKS='eight'\n",
 				StandardOpenOption.APPEND);

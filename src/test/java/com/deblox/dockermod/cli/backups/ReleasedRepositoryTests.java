@@ -39,7 +39,7 @@ class ReleasedRepositoryTests {
 			assertThat(
 					List.of(new BackupContents(backup).wasStopped(), new BackupContents(backup).hasExternalVolumes()))
 				.containsOnly(true);
-			assertThat(new JobSettings(Path.of(""), Map.of()).weeks(List.of(backup))).isEqualTo(52);
+			assertThat(new NightlySettings(Path.of(""), Map.of()).weeks(List.of(backup))).isEqualTo(52);
 			assertThat(backup.mark()).isEqualTo("upload=3f");
 			assertThat(backup.file()).isEqualTo("/" + StoredBackup.fileOf(backup.subject()));
 			assertThat(List.of(backup.isComplete(), backup.starts(), backup.size(), backup.shownTime()))

@@ -28,9 +28,9 @@ class ProjectTests {
 	private final Project project = new Project(List.of(this.proxy, this.app, this.migrate, this.db));
 
 	@Test
-	void labelsTellTheOrderTheJobsAndTheRestarts() {
+	void labelsTellTheOrderTheInitServicesAndTheRestarts() {
 		assertThat(this.project.inStartOrder()).containsExactly(this.db, this.migrate, this.app, this.proxy);
-		assertThat(this.project.containers()).filteredOn(this.project::isJob).containsExactly(this.migrate);
+		assertThat(this.project.containers()).filteredOn(this.project::isInitService).containsExactly(this.migrate);
 		assertThat(this.project.containers()).filteredOn(this.project::isAwaited).containsExactly(this.db);
 		assertThat(this.project.after(this.migrate)).containsExactly(this.app, this.proxy);
 		assertThat(Project.restartsWith(this.proxy, this.app)).isTrue();
@@ -54,7 +54,7 @@ class ProjectTests {
 	}
 
 	@Test
-	void checkRestartableRefusesOnlyAJobThatRuns() {
+	void checkRestartableRefusesOnlyAnInitServiceThatRuns() {
 		this.project.containers().forEach(this.project::checkRestartable);
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> this.project.checkRestartable(container("migrate", "", "running")))

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * A complete backup has all data of its project, and the nightly job keeps it.
+ * A complete backup has all data of its project, and the nightly run keeps it.
  */
 @Tag("release-variants")
 class CompleteBackupLabTests extends LabTests {
@@ -91,7 +91,7 @@ class CompleteBackupLabTests extends LabTests {
 	}
 
 	@Test
-	void backupAfterTheLossOfTheDatabasesHostIsIncompleteAndTheNightlyJobKeepsTheGoodOne() throws IOException {
+	void backupAfterTheLossOfTheDatabasesHostIsIncompleteAndTheNightlyRunKeepsTheGoodOne() throws IOException {
 		deploy("node3", """
 				services:
 				  db: {image: busybox, IDLE, volumes: ['data:/data']}

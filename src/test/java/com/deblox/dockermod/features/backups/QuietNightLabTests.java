@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import static com.deblox.dockermod.lab.OverlayLab.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The nightly job harms no site, and saves all that it can. */
+/** The nightly run harms no site, and saves all that it can. */
 @Tag("release-variants")
 class QuietNightLabTests extends AbstractRestoreLabTests {
 

@@ -40,7 +40,7 @@ class NightlyBackupsTests {
 		assertThat(at(0).problems()).isEmpty();
 		at(0).expect(true);
 		String id = at(0).clusterId();
-		// a job that starts, and never ends
+		// a run that starts, and never ends
 		at(24).expect(true);
 		assertThat(at(25).problems()).isEmpty();
 		assertThat(at(26).problems()).extracting(Problem::kind).containsExactly(Problem.Kind.BACKUP_OVERDUE);

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * The nightly job and the restore of a cluster, with real restic.
+ * The nightly run and the restore of a cluster, with real restic.
  */
 @Tag("release-variants")
 @ExtendWith(SoftAssertionsExtension.class)
@@ -201,7 +201,7 @@ class NightlyLabTests extends LabTests {
 	}
 
 	@Test
-	void usersCopyHasNoGatewayAndGoesAfterItsJobHasDied() {
+	void usersCopyHasNoGatewayAndGoesAfterItsRunHasDied() {
 		shell("""
 				mkdir blog
 				echo "services: {db: {image: busybox, command: sleep 100000, stop_signal: KILL, volumes: [/data]}}" >blog/compose.yaml
@@ -209,7 +209,7 @@ class NightlyLabTests extends LabTests {
 				dockermod deploy --from-checkout --pull never --project-directory blog --node http://$ADDRESS:8080 --token-file ann.token
 				""");
 		dockermod(0, "backups run");
-		// what a job has done when it dies during a try
+		// what a run has done when it dies during a try
 		await(30)
 			.until(() -> node1.send("POST", "/cluster/backups/lease?holder=dead").json().path("acquired").asBoolean());
 		this.softly

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * The main path of the nightly job and of the restores from it, with real restic.
+ * The main path of the nightly run and of the restores from it, with real restic.
  * {@link NightlyLabTests} has the long drills.
  */
 class OneNightLabTests extends LabTests {

@@ -33,7 +33,7 @@ class ProjectUpdateLabTests extends LabTests {
 	}
 
 	@Test
-	void updateRunsJobsHooksAndRestartsInOrderAndLeavesCommandsAlone() throws IOException {
+	void updateRunsInitServicesHooksAndRestartsInOrderAndLeavesCommandsAlone() throws IOException {
 		Releases releases = new Releases(lab, "shop");
 		releases.publish("1", "echo migrate 1 >>/data/log");
 		up("""

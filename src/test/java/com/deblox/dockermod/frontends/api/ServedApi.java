@@ -52,8 +52,8 @@ import com.deblox.dockermod.features.moves.Evacuation;
 import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.moves.Rebalancer;
 import com.deblox.dockermod.features.nightly.CopyRemoval;
-import com.deblox.dockermod.features.nightly.JobLease;
 import com.deblox.dockermod.features.nightly.NightlyBackups;
+import com.deblox.dockermod.features.nightly.RunLease;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
 import com.deblox.dockermod.features.secrets.Secrets;
@@ -137,7 +137,7 @@ public abstract class ServedApi {
 	NightlyBackups nightly;
 
 	@MockitoBean
-	JobLease jobLease;
+	RunLease runLease;
 
 	@MockitoBean
 	CopyRemoval copyRemoval;

@@ -89,7 +89,7 @@ public record RestoreOptions(boolean folders, List<String> leave, boolean starts
 		return this.replaces && (this.services.isEmpty() || users.stream().anyMatch(this.services::contains));
 	}
 
-	/** Whether it is the copy with which a nightly job tries a backup. */
+	/** Whether it is the copy with which a nightly run tries a backup. */
 	public boolean isNightly() {
 		return this.skipped.equals(List.of(BackupTrailer.SKIP_AS_NEEDED));
 	}

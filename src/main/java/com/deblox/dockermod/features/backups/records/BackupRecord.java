@@ -94,7 +94,7 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	public record Recovery(String at, List<BackupSubject> awaited) {
 	}
 
-	/** The project as which a job tries one backup. */
+	/** The project as which a nightly run tries one backup. */
 	public record Copy(String name, String owner, String node) {
 	}
 

@@ -257,7 +257,8 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			return Stream.empty();
 		}
 		BackupSubject subject = last.subject();
-		// the job names the host of a volume or a container even if no other has that
+		// the nightly run names the host of a volume or a container even if no other has
+		// that
 		// name
 		return this.subjects.find(subject)
 			.or(() -> this.subjects.find(new BackupSubject(subject.kind(), subject.name(), subject.owner(), ""))

@@ -58,7 +58,7 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 		report.put("started", outcome.error() == null);
 		data.formerVolume().ifPresent((volume) -> report.put("former", volume));
 		if (outcome.error() != null && copy != null && copy.isNightly()) {
-			// the job removes the copy at once, so no advice about it would help
+			// the nightly run removes the copy at once, so no advice about it would help
 			report.fail(outcome.error());
 			return;
 		}

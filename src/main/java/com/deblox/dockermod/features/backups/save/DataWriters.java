@@ -134,7 +134,7 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 
 	/** A start would repeat a command, and a stop would remove a container with --rm. */
 	private static boolean isStoppable(ContainerDetails container, Project project) {
-		return !Project.isOneOff(container) && !project.isJob(container) && !container.hasAutoRemove()
+		return !Project.isOneOff(container) && !project.isInitService(container) && !container.hasAutoRemove()
 				&& !container.isPaused() && !OwnContainer.read().is(container.id());
 	}
 

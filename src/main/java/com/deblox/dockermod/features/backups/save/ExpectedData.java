@@ -102,7 +102,7 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 			}
 			List<String> missing = new ArrayList<>(
 					(count > 0) ? List.of() : findUnsaved(model, name, files, order, plans, context));
-			// people prune the containers of finished jobs
+			// people prune the containers of finished init services
 			if (!model.isNeeded(name, Dependency.COMPLETED) && (deployed.containsKey(name) ? deployed.get(name) > count
 					: hasAnonymousVolume(service, model.imageOf(name)))) {
 				missing.add("anonymous volumes");
@@ -312,16 +312,16 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	private List<String> findWithoutFiles(ContainerEntry member, ProjectId id, Set<String> deployed,
 			List<String> replicas, Set<NodeName> nodes) {
 		Set<String> absent = new TreeSet<>(deployed);
-		Set<String> jobs = new TreeSet<>();
+		Set<String> initServices = new TreeSet<>();
 		nodes.stream()
 			.flatMap((node) -> this.hosts.open(node, RequestContext.ofNode())
 				.listContainers("label", Labels.PROJECT + "=" + id.name())
 				.stream())
 			.filter((row) -> DataHost.owner(row).equals(id.owner()))
 			.flatMap((row) -> Dependency.allOf(row).stream())
-			.forEach((needed) -> (needed.condition().equals(Dependency.COMPLETED) ? jobs : absent)
+			.forEach((needed) -> (needed.condition().equals(Dependency.COMPLETED) ? initServices : absent)
 				.add(needed.service()));
-		absent.removeAll(jobs);
+		absent.removeAll(initServices);
 		replicas.forEach(absent::remove);
 		// a home that only has another name still has the volumes
 		boolean isHomeGone = this.hosts.nodes().find(member.home()) == null

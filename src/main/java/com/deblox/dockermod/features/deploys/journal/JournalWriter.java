@@ -94,7 +94,7 @@ public final class JournalWriter {
 				throw new DeployFailure(one.name() + " is part of an update or a move that goes on: wait for its end");
 			}
 			String service = one.label(Labels.SERVICE);
-			boolean mustRun = one.isRunningOrRestarting() && !plan.isJob(service);
+			boolean mustRun = one.isRunningOrRestarting() && !plan.isInitService(service);
 			boolean overlaps = plan.steps()
 				.stream()
 				.anyMatch((step) -> step.service().equals(service) && step.startsFirst() && !step.limited());

@@ -47,7 +47,7 @@ public record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containe
 	}
 
 	/** Whether another service waits for the successful end of a service. */
-	public boolean isJob(String service) {
+	public boolean isInitService(String service) {
 		return model().isNeeded(service, Dependency.COMPLETED);
 	}
 
@@ -59,11 +59,13 @@ public record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containe
 		return rows().isEmpty() || this.goal.changesNetwork();
 	}
 
-	/** Whether all services stay as they are, and there is no job to wait for. */
+	/**
+	 * Whether all services stay as they are, and there is no init service to wait for.
+	 */
 	public boolean changesNothing() {
 		return this.steps.stream().allMatch((step) -> step.is(DeployStep.Action.KEEP)) && rows().stream()
-			.filter((row) -> isJob(row.label(Labels.SERVICE)))
-			.allMatch((job) -> job.status().equals("exited"));
+			.filter((row) -> isInitService(row.label(Labels.SERVICE)))
+			.allMatch((init) -> init.status().equals("exited"));
 	}
 
 	/** Returns the steps of the services that need an unavailable host. */

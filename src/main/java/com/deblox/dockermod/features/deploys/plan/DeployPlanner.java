@@ -32,7 +32,7 @@ import com.deblox.dockermod.server.web.BadRequests;
 
 /**
  * Decides how each service of a project changes, beyond what {@link ComposePlan} tells:
- * whether new replicas start first, which jobs run, and what restarts.
+ * whether new replicas start first, which init services run, and what restarts.
  */
 public record DeployPlanner(NetworkChanges networks, ProjectContainers containers, DeployImages images,
 		DeployHistory history, FileHosts hosts, DeployAdmission admission) {
@@ -90,8 +90,8 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		if (goal.request().isRestart()) {
 			new RestartSteps(goal, existing).apply(plan, steps);
 		}
-		planJobs(model, existing, steps);
-		skipJobs(goal, !existing.isEmpty() && !goal.changesNetwork(), steps);
+		planInitServices(model, existing, steps);
+		skipInitServices(goal, !existing.isEmpty() && !goal.changesNetwork(), steps);
 		if (!goal.changesNetwork()) {
 			goal.waiting().mark(steps, model, goal.outdated());
 		}
@@ -148,25 +148,25 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		return new ServiceChanges(goal, this.history.ended(goal.project()), existing, (name) -> image.apply(name).id());
 	}
 
-	private static void skipJobs(Goal goal, boolean rollsOut, Map<String, DeployStep> steps) {
-		for (String job : goal.request().extras().skipped()) {
-			if (!goal.model().isNeeded(job, Dependency.COMPLETED)) {
-				throw BadRequests.badRequest(BadRequests.shown(job)
+	private static void skipInitServices(Goal goal, boolean rollsOut, Map<String, DeployStep> steps) {
+		for (String init : goal.request().extras().skipped()) {
+			if (!goal.model().isNeeded(init, Dependency.COMPLETED)) {
+				throw BadRequests.badRequest(BadRequests.shown(init)
 						+ " is no init service of that deploy: skip only a service that another one needs with service_completed_successfully");
 			}
 			if (!rollsOut) {
-				throw BadRequests.badRequest("This rollback starts the whole project, so it cannot skip " + job
+				throw BadRequests.badRequest("This rollback starts the whole project, so it cannot skip " + init
 						+ ": deploy the old files without that service");
 			}
-			steps.computeIfPresent(job, (name, step) -> step.with(Action.KEEP, null, "It is skipped."));
+			steps.computeIfPresent(init, (name, step) -> step.with(Action.KEEP, null, "It is skipped."));
 		}
 	}
 
 	/**
-	 * Decides which jobs run. A job that has succeeded runs again only if a service that
-	 * depends on it changes.
+	 * Decides which init services run. An init service that has succeeded runs again only
+	 * if a service that depends on it changes.
 	 */
-	private static void planJobs(ComposeModel model, Map<String, List<ContainerSummary>> existing,
+	private static void planInitServices(ComposeModel model, Map<String, List<ContainerSummary>> existing,
 			Map<String, DeployStep> steps) {
 		Set<String> needed = new HashSet<>();
 		for (String service : model.levels().reversed().stream().flatMap(List::stream).toList()) {

@@ -48,8 +48,8 @@ public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progr
 		return this.plan.model();
 	}
 
-	public boolean skips(String job) {
-		return request().extras().skipped().contains(job);
+	public boolean skips(String init) {
+		return request().extras().skipped().contains(init);
 	}
 
 	/** Whether a restart leaves the containers of a service as they are. */
@@ -70,13 +70,16 @@ public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progr
 		return this.data == null || !leavesStopped(service) || this.data.loaders().contains(service);
 	}
 
-	public boolean isJob(String service) {
-		return this.plan.isJob(service);
+	public boolean isInitService(String service) {
+		return this.plan.isInitService(service);
 	}
 
-	/** Whether each service that waits for a job has {@code required: false} for it. */
-	public boolean isOptionalJob(String service) {
-		return isJob(service) && model().all("services")
+	/**
+	 * Whether each service that waits for an init service has {@code required: false} for
+	 * it.
+	 */
+	public boolean isOptionalInitService(String service) {
+		return isInitService(service) && model().all("services")
 			.map((other) -> other.path("depends_on").path(service))
 			.noneMatch((needed) -> needed.isObject() && needed.path("required").asBoolean(true));
 	}

@@ -69,7 +69,7 @@ public record DeployStep(String service, Action action, String image, long conta
 
 		CREATE, RECREATE, SCALE, START, RESTART, REMOVE, KEEP,
 
-		/** A job runs again. */
+		/** An init service runs again. */
 		RUN,
 
 		/** It stays as it is, because it needs a host that is unavailable. */

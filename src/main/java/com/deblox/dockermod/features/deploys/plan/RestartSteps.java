@@ -15,7 +15,7 @@ import com.deblox.dockermod.server.web.BadRequests;
 
 /**
  * Narrows the plan of the last deploy to a restart: the named services get new replicas,
- * no job runs, and the other services stay as they are.
+ * no init service runs, and the other services stay as they are.
  */
 record RestartSteps(Goal goal, Map<String, List<ContainerSummary>> existing) {
 

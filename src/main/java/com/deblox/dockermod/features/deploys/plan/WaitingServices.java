@@ -131,16 +131,17 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 	}
 
 	/**
-	 * A job runs only if what it needs is there, and if the services that need it change
-	 * with it.
+	 * An init service runs only if what it needs is there, and if the services that need
+	 * it change with it.
 	 */
 	private static boolean isTied(String service, String waiting, ComposeModel model) {
-		boolean isJob = model.isNeeded(service, Dependency.COMPLETED);
+		boolean isInitService = model.isNeeded(service, Dependency.COMPLETED);
 		return model.dependencies(service)
 			.stream()
 			.anyMatch((one) -> one.service().equals(waiting)
-					&& (isJob || List.of(Dependency.COMPLETED, Dependency.HEALTHY).contains(one.condition())))
-				|| (isJob && model.dependencies(waiting).stream().anyMatch((one) -> one.service().equals(service)));
+					&& (isInitService || List.of(Dependency.COMPLETED, Dependency.HEALTHY).contains(one.condition())))
+				|| (isInitService
+						&& model.dependencies(waiting).stream().anyMatch((one) -> one.service().equals(service)));
 	}
 
 	public static String describe(List<DeployStep> waiting) {

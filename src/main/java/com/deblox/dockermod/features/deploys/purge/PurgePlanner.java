@@ -144,9 +144,9 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 			.flatMap((host) -> host.own().stream())
 			.filter((row) -> row.label(Labels.ONE_OFF).equals("True") && row.status().equals("running"))
 			.findFirst()
-			.ifPresent((job) -> {
+			.ifPresent((oneOff) -> {
 				throw new EngineException(ErrorCode.CONFLICT, null,
-						"The one-off container " + job.name()
+						"The one-off container " + oneOff.name()
 								+ " still runs: wait for its end, or stop it with 'dockermod projects remove "
 								+ project.name() + "'");
 			});

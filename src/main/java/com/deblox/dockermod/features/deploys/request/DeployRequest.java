@@ -111,7 +111,7 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 *
 	 * @param commit the git commit of the client's folder, or an empty string
 	 * @param sparesData whether an unchanged database keeps its image
-	 * @param skipped the jobs that do not run
+	 * @param skipped the init services that do not run
 	 * @param model the digests of the settings, as the client's compose has read them
 	 * @param data the folders that the client takes for data, and does not send
 	 * @param original in the preview of a copy, the project whose secrets it would get

@@ -175,7 +175,7 @@ final class RolloutState {
 		List<ContainerSummary> rows = list(ids);
 		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(rows.stream()
 			.filter((row) -> !this.run.leavesStopped(row.label(Labels.SERVICE)))
-			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)))
+			.filter((row) -> !this.run.isOptionalInitService(row.label(Labels.SERVICE)))
 			.filter((row) -> !this.proved.contains(row.id()) || !isWell(row))
 			.toList(), this.probations, endsWhenHealthy, this.run.progress());
 		ids.stream().filter((id) -> !isOnProbation(id)).forEach(this.proved::add);
@@ -195,7 +195,7 @@ final class RolloutState {
 	}
 
 	private boolean isWell(ContainerSummary row) {
-		return this.run.isJob(row.label(Labels.SERVICE)) || client().inspect(row.id()).isWell();
+		return this.run.isInitService(row.label(Labels.SERVICE)) || client().inspect(row.id()).isWell();
 	}
 
 	ServiceHealth health(List<ContainerSummary> proved) {

@@ -58,7 +58,7 @@ final class ServiceRollout {
 
 	private final EngineClient client;
 
-	private final boolean isJob;
+	private final boolean isInitService;
 
 	/** Whether a replica of the new version runs, so that {@code pre_start} is done. */
 	private boolean hasStarted;
@@ -87,7 +87,7 @@ final class ServiceRollout {
 		this.model = run.model();
 		this.service = this.model.entry("services", this.name);
 		this.client = state.client();
-		this.isJob = run.isJob(this.name);
+		this.isInitService = run.isInitService(this.name);
 	}
 
 	/**
@@ -98,7 +98,7 @@ final class ServiceRollout {
 	void run(boolean restarts) {
 		List<ContainerDetails> all = this.state.replicas(this.name);
 		all.forEach((one) -> this.known.add(one.id()));
-		if (this.isJob && !this.step.is(Action.WAIT)) {
+		if (this.isInitService && !this.step.is(Action.WAIT)) {
 			all.forEach((one) -> Lifecycle.awaitEnd(one, this.client));
 		}
 		if (this.step.is(Action.KEEP, Action.WAIT)) {
@@ -168,11 +168,11 @@ final class ServiceRollout {
 			if (startsFirst) {
 				this.old.handOver(group, created);
 			}
-			if (!this.isJob) {
+			if (!this.isInitService) {
 				this.clients.reload(this.name);
 			}
 		}
-		if (!this.isJob && config.order() == null) {
+		if (!this.isInitService && config.order() == null) {
 			this.clients.replaced(this.step);
 		}
 	}
@@ -212,7 +212,7 @@ final class ServiceRollout {
 	 */
 	private void monitor(List<ReplicaGate.Created> created, Duration time) {
 		List<ContainerDetails> watched = created.stream()
-			.filter((one) -> !this.isJob && Stream.ofNullable(one.old()).anyMatch(ContainerDetails::isWell))
+			.filter((one) -> !this.isInitService && Stream.ofNullable(one.old()).anyMatch(ContainerDetails::isWell))
 			.map((one) -> this.client.inspect(one.id()))
 			.toList();
 		this.proved.addAll(watched);
@@ -296,7 +296,9 @@ final class ServiceRollout {
 	 */
 	private void resume(List<ContainerDetails> replicas, boolean restarts) {
 
-		List<ContainerDetails> stopped = replicas.stream().filter((one) -> this.isJob || !one.isRunning()).toList();
+		List<ContainerDetails> stopped = replicas.stream()
+			.filter((one) -> this.isInitService || !one.isRunning())
+			.toList();
 		for (ContainerDetails replica : replicas) {
 			if (restarts && !stopped.contains(replica)) {
 				this.clients.restart(replica);
@@ -312,22 +314,24 @@ final class ServiceRollout {
 	}
 
 	/**
-	 * Waits only for a job, or for a service that others need healthy. The rollout checks
-	 * the rest at its end, because they may need a service that starts later.
+	 * Waits only for an init service, or for a service that others need healthy. The
+	 * rollout checks the rest at its end, because they may need a service that starts
+	 * later.
 	 */
 	private void awaitIfNeeded(List<String> ids) {
-		if (!this.run.leavesStopped(this.name) && (this.isJob || this.model.isNeeded(this.name, Dependency.HEALTHY))) {
+		if (!this.run.leavesStopped(this.name)
+				&& (this.isInitService || this.model.isNeeded(this.name, Dependency.HEALTHY))) {
 			await(ids);
 		}
 	}
 
 	private void await(List<String> ids) {
-		if (this.isJob) {
+		if (this.isInitService) {
 			for (String id : ids) {
-				ContainerDetails job = Lifecycle.awaitEnd(this.client.inspect(id), this.client);
-				if (this.run.isOptionalJob(this.name)) {
+				ContainerDetails init = Lifecycle.awaitEnd(this.client.inspect(id), this.client);
+				if (this.run.isOptionalInitService(this.name)) {
 					this.run.progress()
-						.print(job.name(), "Exited with code " + job.exitCode(0) + ", and is not required");
+						.print(init.name(), "Exited with code " + init.exitCode(0) + ", and is not required");
 				}
 			}
 		}

@@ -117,7 +117,7 @@ public final class WholeStart {
 			.stream()
 			.filter((row) -> this.journal.hasCreated(row)
 					|| (services.contains(row.label(Labels.SERVICE)) && !TemporaryName.isRetired(row.name())))
-			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)) && ids.add(row.id()))
+			.filter((row) -> !this.run.isOptionalInitService(row.label(Labels.SERVICE)) && ids.add(row.id()))
 			.toList();
 	}
 

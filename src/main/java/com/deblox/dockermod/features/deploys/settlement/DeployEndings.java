@@ -154,7 +154,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 		List<ContainerSummary> unwell = run.current(now)
 			.stream()
 			.filter((row) -> !run.leavesStopped(row.label(Labels.SERVICE)) && !run.spares(row.label(Labels.SERVICE)))
-			.filter((row) -> !run.isJob(row.label(Labels.SERVICE)) && !client.inspect(row.id()).isWell())
+			.filter((row) -> !run.isInitService(row.label(Labels.SERVICE)) && !client.inspect(row.id()).isWell())
 			.toList();
 		this.containers.health(run.project(), now, run.context(), run.progress()).await(unwell, run.progress());
 		for (ContainerSummary row : unwell) {

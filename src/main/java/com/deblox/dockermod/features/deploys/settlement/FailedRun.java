@@ -58,9 +58,9 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 				.changes()
 				.keySet()
 				.stream()
-				.filter(this.run::isJob)
-				.forEach((job) -> this.run.progress()
-					.print("If the init service " + job + " refuses the newer data, add --skip " + job + "."));
+				.filter(this.run::isInitService)
+				.forEach((init) -> this.run.progress()
+					.print("If the init service " + init + " refuses the newer data, add --skip " + init + "."));
 		}
 		else if (hasBegun && !this.deploy.described().newImages().isEmpty()) {
 			this.run.progress()
@@ -75,7 +75,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 	private Optional<String> compare() {
 		Deadline deadline = Deadline.in(RECOVERY);
 		for (ContainerDetails one : this.before.stream()
-			.filter((each) -> !this.run.isJob(each.label(Labels.SERVICE)))
+			.filter((each) -> !this.run.isInitService(each.label(Labels.SERVICE)))
 			.toList()) {
 			try {
 				if (!one.isRunningOrRestarting()

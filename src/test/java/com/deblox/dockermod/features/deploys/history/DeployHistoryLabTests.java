@@ -85,7 +85,7 @@ class DeployHistoryLabTests extends LabTests {
 	}
 
 	@Test
-	void rollbackSkipsAJobAndMountsTheAnonymousVolumeOfADroppedService() throws IOException {
+	void rollbackSkipsAnInitServiceAndMountsTheAnonymousVolumeOfADroppedService() throws IOException {
 		String file = "volumes: {schema: }\n" + SITE + """
 				    depends_on: {migrate: {condition: service_completed_successfully}}
 				  migrate: {image: busybox, volumes: [schema:/s], command: [sh, -c, '[ ! -e /s/2 ] && touch /s/%1$s']}

@@ -120,7 +120,7 @@ class PurgeLabTests extends LabTests {
 				+ "}}, volumes: {data: {}}}");
 		ofAlice.deploy("--pull", "never");
 		assertThat(purge(node1).err()).contains("alice has a project shop");
-		Process job = Dockermod.start(ofAlice.node(), this.folder.resolve("out"), this.folder.resolve("err"), "run",
+		Process oneOff = Dockermod.start(ofAlice.node(), this.folder.resolve("out"), this.folder.resolve("err"), "run",
 				"-p", "shop", "web", "sleep", "1000");
 		try {
 			await(60).untilAsserted(
@@ -129,7 +129,7 @@ class PurgeLabTests extends LabTests {
 			ofAlice.run("projects", "remove", "shop");
 		}
 		finally {
-			job.destroy();
+			oneOff.destroy();
 		}
 		assertThat(this.shop.run("projects", "purge", "shop", "--volumes", "--yes"))
 			.as("what the administrators' shop has left")

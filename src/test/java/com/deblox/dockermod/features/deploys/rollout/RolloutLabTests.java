@@ -185,7 +185,7 @@ class RolloutLabTests extends LabTests {
 	}
 
 	@Test
-	void deployKeepsItsImageWhenTheTagMovesDuringAJob() throws Exception {
+	void deployKeepsItsImageWhenTheTagMovesDuringAnInitService() throws Exception {
 		this.shop.write("compose.yaml", """
 				services:
 				  migrate: {image: busybox, command: [sh, -c, 'until [ $V = 1 -o -e /go ]; do sleep 0.1; done']}

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Whole nights, from the command line to the calls of restic.
  */
-class NightlyJobTests {
+class NightlyRunTests {
 
 	private final FakeBackupCluster cluster = new FakeBackupCluster("a");
 
@@ -60,7 +60,7 @@ class NightlyJobTests {
 	}
 
 	@Test
-	void secondJobDoesNothingUntilTheNextNight() {
+	void secondRunDoesNothingUntilTheNextNight() {
 		this.host.run(0, "backups run --unless-done");
 		assertThat(this.host.run(0, "backups run --unless-done")).contains("has just saved everything");
 		assertThat(this.host.backups()).hasSize(3);
@@ -85,7 +85,7 @@ class NightlyJobTests {
 	}
 
 	@Test
-	void secondJobRepeatsOnlyWhatHasFailed() {
+	void secondRunRepeatsOnlyWhatHasFailed() {
 		this.cluster.refused.add("shop");
 		this.host.run(4, "backups run --unless-done");
 		this.cluster.refused.clear();
@@ -132,7 +132,7 @@ class NightlyJobTests {
 	}
 
 	@Test
-	void jobReturnsAfterADeployAndAfterACommandThatHasSpoiledItsBackup() {
+	void runReturnsAfterADeployAndAfterACommandThatHasSpoiledItsBackup() {
 		this.cluster.changing.add("shop");
 		this.cluster.withCommands.add("wiki");
 		this.cluster.incomplete.add("wiki");
@@ -185,7 +185,7 @@ class NightlyJobTests {
 	}
 
 	@Test
-	void failedTryFailsTheJobAndTheNextOneRuns() {
+	void failedTryFailsTheRunAndTheNextOneRuns() {
 		after("confirm shop", () -> this.cluster.refused.add("shop"));
 		assertThat(this.host.run(4, "backups run --try")).contains("The trial of shop has failed");
 		assertThat(this.host.backups()).contains("shop,complete,failed", "wiki,complete,worked");
@@ -193,7 +193,7 @@ class NightlyJobTests {
 	}
 
 	@Test
-	void jobThatLosesItsLeaseSavesAndRemovesNothingMore() throws IOException {
+	void runThatLosesItsLeaseSavesAndRemovesNothingMore() throws IOException {
 		after("save shop", () -> this.cluster.holder = "other");
 		assertThat(this.host.run(4, "backups run --try")).contains("has ended early");
 		assertThat(this.cluster.steps).containsExactly("save shop", "confirm shop");
@@ -211,7 +211,7 @@ class NightlyJobTests {
 
 	@ParameterizedTest
 	@CsvSource({ "59, 0, 3", "60, 4, 2" })
-	void jobWithoutRenewalsGoesOnUntilItsLeaseExpires(int seconds, int status, int backups) {
+	void runWithoutRenewalsGoesOnUntilItsLeaseExpires(int seconds, int status, int backups) {
 		Instant later = this.host.now.plusSeconds(seconds);
 		this.cluster.isDown = (request) -> {
 			boolean isDown = this.cluster.steps.contains("save wiki") && request.endsWith("/lease");

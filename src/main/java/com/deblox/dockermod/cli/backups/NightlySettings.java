@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folder the folder in which this host's node starts
  */
-public record JobSettings(Path folder, Map<String, String> variables) {
+public record NightlySettings(Path folder, Map<String, String> variables) {
 
 	static final String FOLDER = "/etc/dockermod";
 
@@ -52,7 +52,7 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 	private static final String QUOTE = "'\\''";
 
 	/** Reads this host's file. Without one, the variables of the process count. */
-	static JobSettings of(Path folder, CliEnvironment environment) {
+	static NightlySettings of(Path folder, CliEnvironment environment) {
 		boolean isGiven = environment.variable(REPOSITORY) != null && !Files.isReadable(folder.resolve(FILE));
 		Map<String, String> variables = isGiven ? given(environment) : read(folder.resolve(FILE));
 		if (!variables.containsKey(REPOSITORY)) {
@@ -60,20 +60,20 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 					"This host has no repository for backups: run 'dockermod backups setup REPOSITORY', or set "
 							+ REPOSITORY + " and " + PASSWORD);
 		}
-		return new JobSettings(folder, variables);
+		return new NightlySettings(folder, variables);
 	}
 
 	/** Names a repository. The variables of the process override those of the file. */
-	public static JobSettings at(String repository, @Nullable Path passwordFile, Path folder,
+	public static NightlySettings at(String repository, @Nullable Path passwordFile, Path folder,
 			CliEnvironment environment) {
 		Map<String, String> variables = read(folder.resolve(FILE));
 		Map<String, String> given = given(environment);
-		if (new JobSettings(folder, given).hasPassword()) {
+		if (new NightlySettings(folder, given).hasPassword()) {
 			variables.keySet().removeIf((name) -> name.startsWith(PASSWORD));
 		}
 		variables.putAll(given);
 		variables.remove(REPOSITORY + "_FILE");
-		// the job starts in another working directory
+		// the run starts in another working directory
 		variables.put(REPOSITORY, repository.matches("(?!local:)\\w+:.*") ? repository
 				: Path.of(repository.replaceFirst("^local:", "")).toAbsolutePath().normalize().toString());
 		String file = (passwordFile != null) ? passwordFile.toString() : variables.get(PASSWORD + "_FILE");
@@ -87,7 +87,7 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 						+ ": name a file with the password of the repository", ex);
 			}
 		}
-		return new JobSettings(folder, variables);
+		return new NightlySettings(folder, variables);
 	}
 
 	private static Map<String, String> given(CliEnvironment environment) {
@@ -115,10 +115,10 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 		return variables;
 	}
 
-	JobSettings with(String name, Object value) {
+	NightlySettings with(String name, Object value) {
 		Map<String, String> changed = new TreeMap<>(this.variables);
 		changed.put(name, value.toString());
-		return new JobSettings(this.folder, changed);
+		return new NightlySettings(this.folder, changed);
 	}
 
 	boolean has(String option) {
@@ -140,8 +140,8 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 		return Integer.parseInt(weeks);
 	}
 
-	/** Refuses what would end a job in the middle. */
-	JobSettings checked() {
+	/** Refuses what would end a run in the middle. */
+	NightlySettings checked() {
 		String weeks = this.variables.get(WEEKS);
 		if (weeks != null && !weeks.matches("\\d{1,4}")) {
 			throw new CommandException(ExitStatus.USAGE,
@@ -163,7 +163,7 @@ public record JobSettings(Path folder, Map<String, String> variables) {
 	}
 
 	/** Asks for the password at a terminal, unless it is known. */
-	public JobSettings withPassword(CliEnvironment environment) {
+	public NightlySettings withPassword(CliEnvironment environment) {
 		if (hasPassword()) {
 			return this;
 		}

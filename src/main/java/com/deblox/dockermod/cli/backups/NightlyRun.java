@@ -21,9 +21,9 @@ import com.deblox.dockermod.cli.ExitStatus;
 /**
  * One run of the nightly backup: the archives, the cluster's part, the removal of old
  * backups, and the tries. Each step runs also if the one before has failed, as long as
- * the job has its lease.
+ * the run has its lease.
  */
-final class NightlyJob implements BackupSeries.Destination {
+final class NightlyRun implements BackupSeries.Destination {
 
 	/** The timers of two hosts fire within this time of each other. */
 	private static final Duration RECENT = Duration.ofMinutes(30);
@@ -36,7 +36,7 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	private final NightlyLease lease;
 
-	private final JobSettings settings;
+	private final NightlySettings settings;
 
 	private final Repository repository;
 
@@ -54,7 +54,7 @@ final class NightlyJob implements BackupSeries.Destination {
 	/** Those that this run need not repeat. */
 	private List<StoredBackup> recent = List.of();
 
-	NightlyJob(NightlyClient client, JobSettings settings, CliEnvironment environment, BackupOutput output) {
+	NightlyRun(NightlyClient client, NightlySettings settings, CliEnvironment environment, BackupOutput output) {
 		this.client = client;
 		this.settings = settings;
 		this.repository = new Repository(settings, environment, output.err());
@@ -135,7 +135,7 @@ final class NightlyJob implements BackupSeries.Destination {
 		step("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);
 		this.client.reportNight(String.join(". ", this.errors));
-		boolean haveWorked = !this.settings.has(JobSettings.TRY)
+		boolean haveWorked = !this.settings.has(NightlySettings.TRY)
 				|| new BackupTries(this.client, this.repository, this.lease, this.output).run(complete);
 		return (this.errors.isEmpty() && series.lacking().isEmpty() && haveWorked) ? ExitStatus.SUCCESS
 				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
@@ -159,7 +159,7 @@ final class NightlyJob implements BackupSeries.Destination {
 
 	private BackupSeries.Result series(boolean dryRun) {
 		return new BackupSeries(this.client.node(), this.output,
-				(path) -> path.with(this.settings.has(JobSettings.LIVE) ? "live" : "stop", true), this)
+				(path) -> path.with(this.settings.has(NightlySettings.LIVE) ? "live" : "stop", true), this)
 			.run(dryRun, this.clock);
 	}
 
@@ -251,7 +251,7 @@ final class NightlyJob implements BackupSeries.Destination {
 			.orElse(ChronoUnit.FOREVER.getDuration());
 	}
 
-	/** The job saves this part again at its end, with the secrets of all archives. */
+	/** The run saves this part again at its end, with the secrets of all archives. */
 	@Override
 	public void beforeDelays(List<BackupSubject> subjects, boolean areAll) {
 		step("The cluster's secrets, tokens and certificates are not saved",

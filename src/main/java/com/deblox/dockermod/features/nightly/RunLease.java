@@ -6,19 +6,20 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 
 /**
- * Admits one nightly job at a time. The lease expires unless its job renews it, so a
+ * Admits one nightly run at a time. The lease expires unless its run renews it, so a
  * crash frees it. In a split, each side has one, and restic's locks protect the
  * repository.
  */
-public final class JobLease {
+public final class RunLease {
 
+	/** Released nodes use this key, too. */
 	private static final String KEY = "job";
 
 	private static final long SECONDS = 60;
 
 	private final HazelcastInstance hazelcast;
 
-	JobLease(HazelcastInstance hazelcast) {
+	RunLease(HazelcastInstance hazelcast) {
 		this.hazelcast = hazelcast;
 	}
 
