@@ -19,7 +19,6 @@ import com.deblox.dockermod.cli.containers.FailoverCommand;
 import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.cli.containers.ProblemsCommand;
 import com.deblox.dockermod.cli.containers.PsCommand;
-import com.deblox.dockermod.cli.containers.StatusCommand;
 import com.deblox.dockermod.cli.containers.UpdateCommand;
 import com.deblox.dockermod.cli.domains.CertificatesCommand;
 import com.deblox.dockermod.cli.domains.DomainsCommand;
@@ -36,6 +35,7 @@ import com.deblox.dockermod.cli.projects.RestartCommand;
 import com.deblox.dockermod.cli.projects.RollbackCommand;
 import com.deblox.dockermod.cli.projects.RunCommand;
 import com.deblox.dockermod.cli.projects.SecretCommand;
+import com.deblox.dockermod.cli.projects.StatusCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -20,7 +20,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * The rows of {@code docker ps} for some containers of the index, which has no ports,
  * commands or mounts, and only a few labels.
  */
-final class DaemonRows {
+public final class DaemonRows {
 
 	/** The most containers whose ids fit into the URL of a request. */
 	static final int MOST_IDS = 200;
@@ -28,7 +28,7 @@ final class DaemonRows {
 	private final Map<String, JsonNode> rows = new HashMap<>();
 
 	/** Asks the daemons. A node that does not answer leaves its containers out. */
-	void read(NodeClient node, List<JsonNode> containers, Duration timeout) {
+	public void read(NodeClient node, List<JsonNode> containers, Duration timeout) {
 		if (containers.isEmpty()) {
 			return;
 		}
@@ -44,12 +44,12 @@ final class DaemonRows {
 	}
 
 	/** Returns the row for a container of the index, or a missing node. */
-	JsonNode of(JsonNode container) {
+	public JsonNode of(JsonNode container) {
 		return this.rows.getOrDefault(IndexedContainers.reference(container), MissingNode.getInstance());
 	}
 
 	/** Formats the ports as docker does, with neighbours as one range. */
-	static String ports(JsonNode row) {
+	public static String ports(JsonNode row) {
 		List<Port> ports = new ArrayList<>();
 		for (JsonNode port : row.path("Ports")) {
 			ports.add(new Port(text(port, "IP"), port.path("PublicPort").asInt(0), port.path("PrivatePort").asInt(0),

@@ -49,7 +49,7 @@ public record IndexedContainers(NodeClient node) {
 	}
 
 	/** Returns the response with the wanted containers of all pages. */
-	ObjectNode read(DockerPath path, Predicate<JsonNode> isWanted) {
+	public ObjectNode read(DockerPath path, Predicate<JsonNode> isWanted) {
 		ObjectNode first = readPage(path, 0);
 		ArrayNode containers = first.arrayNode();
 		// a container created meanwhile moves another one onto the next page
@@ -75,7 +75,7 @@ public record IndexedContainers(NodeClient node) {
 	}
 
 	/** Includes the node, because a cloned host has the container ids of its original. */
-	static String reference(JsonNode container) {
+	public static String reference(JsonNode container) {
 		return container.path("dockerInstance").asString("") + "/" + container.path("containerId").asString("");
 	}
 

@@ -54,7 +54,7 @@ public final class PsCommand implements Callable<Integer> {
 			"CreatedAt", "RunningFor", "Moved", "Ports", "Labels", "Command", "Status", "Networks", "Mounts");
 
 	/** A daemon that hangs must not hold up the usual table. */
-	static final Duration PORTS_TIME = Duration.ofSeconds(2);
+	public static final Duration PORTS_TIME = Duration.ofSeconds(2);
 
 	private static final Duration DAEMONS_TIME = Duration.ofMinutes(1);
 
@@ -193,7 +193,7 @@ public final class PsCommand implements Callable<Integer> {
 	}
 
 	/** The index has only the last state that a host reported. */
-	static String stateOn(String ofNode, String state) {
+	public static String stateOn(String ofNode, String state) {
 		return switch (ofNode) {
 			case "lost" -> "host lost";
 			case "engine-down" -> "engine down";
@@ -202,7 +202,7 @@ public final class PsCommand implements Callable<Integer> {
 	}
 
 	/** Adds the health of a running container, or the exit code of another one. */
-	static String state(JsonNode container) {
+	public static String state(JsonNode container) {
 		String detail = container.path("health").asString(container.path("exitCode").asString(""));
 		return container.path("state").asString("") + (detail.isEmpty() ? "" : " (" + detail + ")");
 	}

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.projects;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +16,9 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.containers.DaemonRows;
+import com.deblox.dockermod.cli.containers.IndexedContainers;
+import com.deblox.dockermod.cli.containers.PsCommand;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.Listing;

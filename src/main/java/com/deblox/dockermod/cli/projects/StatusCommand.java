@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.projects;
 
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,8 +10,8 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.containers.IndexedContainers;
 import com.deblox.dockermod.cli.output.CliJson;
-import com.deblox.dockermod.cli.projects.ProjectOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

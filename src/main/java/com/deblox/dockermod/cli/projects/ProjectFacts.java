@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.containers;
+package com.deblox.dockermod.cli.projects;
 
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.containers.IndexedContainers;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.Listing;
