@@ -104,6 +104,13 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 		awaitCluster();
 	}
 
+	/** Upgrades a node to a release that lies between its own and today's build. */
+	public void upgrade(LabNode node, Path release) {
+		lab.run("stop", node.name());
+		lab.start(release, node.name());
+		awaitCluster();
+	}
+
 	/** Stops all nodes, and starts them with today's build. */
 	public void upgradeAll() {
 		restartAll(node1, List.of());

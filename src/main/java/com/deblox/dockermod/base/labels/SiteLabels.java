@@ -1,8 +1,6 @@
 package com.deblox.dockermod.base.labels;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The labels for domains. Each can end with the name of a route, as in
@@ -23,14 +21,6 @@ public final class SiteLabels {
 	/** Removes the name of the route from one of these labels. */
 	public static String withoutRoute(String label) {
 		return ALL.stream().filter((plain) -> label.startsWith(plain + ".")).findFirst().orElse(label);
-	}
-
-	/** Finds a label that nodes without named routes ignore. */
-	public static Optional<String> findOption(Collection<String> labels) {
-		return labels.stream()
-			.filter((label) -> includes(label)
-					&& !List.of(Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES).contains(label))
-			.findFirst();
 	}
 
 }

@@ -18,29 +18,6 @@ import com.hazelcast.config.MemberAttributeConfig;
 public enum Capability {
 
 	/**
-	 * It knows the labels that name a database, and the mounts to leave out of a backup.
-	 */
-	BACKUP_LABELS,
-
-	/** It stores the trusted load balancers, and names them to its proxy. */
-	TRUSTED_PROXIES,
-
-	/**
-	 * It knows named routes, schemes and sticky sessions, and orders a certificate beside
-	 * an added one.
-	 */
-	SITE_OPTIONS,
-
-	/** It can deploy in the place of a home whose disk is full. */
-	FULL_HOMES,
-
-	/** It restores a project as a deploy, and rolls the data of such a deploy back. */
-	RESTORE_DEPLOYS,
-
-	/** It tries a nightly backup, and removes the copy of a run that has died. */
-	BACKUP_TRIES,
-
-	/**
 	 * It runs services without containers and detached one-offs, and keeps one-offs from
 	 * the files of databases.
 	 */

@@ -1,12 +1,9 @@
 package com.deblox.dockermod.core.placement;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.labels.SiteLabels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import org.jspecify.annotations.Nullable;
@@ -34,18 +31,6 @@ record NodeStateFilter(String name, Function<Node, @Nullable String> check) impl
 	static NodeStateFilter withRoom(List<Node> remaining) {
 		boolean hasChoice = remaining.stream().anyMatch(Node::hasRoom);
 		return new NodeStateFilter("disk", (node) -> (node.hasRoom() || !hasChoice) ? null : "its disk is full");
-	}
-
-	/**
-	 * Excludes the older nodes that would serve a path without its password, as after a
-	 * failover.
-	 */
-	static NodeStateFilter reading(CreateOrder order) {
-		Collection<String> labels = order.spec().path("Labels").propertyNames();
-		return new NodeStateFilter("version",
-				(node) -> node.lacks(Capability.SITE_OPTIONS) ? SiteLabels.findOption(labels)
-					.map((label) -> "its older version of DockerMod ignores the label " + label)
-					.orElse(null) : null);
 	}
 
 	/** Excludes all other nodes if the client has named one. */

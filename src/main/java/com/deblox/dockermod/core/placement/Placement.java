@@ -13,7 +13,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -279,8 +278,8 @@ public final class Placement implements MeterBinder {
 		// the state comes last: a container must not leave its files because their node
 		// is full
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
-				NodeStateFilter.reading(order), new PlatformFilter(order), overlays, new GuardFilter(order, daemons),
-				new PortFilter(order, daemons), new ReservationFilter(order, daemons, this.reservations));
+				new PlatformFilter(order), overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
+				new ReservationFilter(order, daemons, this.reservations));
 		remaining.apply(NodeStateFilter.withRoom(remaining.nodes()));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();
@@ -299,20 +298,13 @@ public final class Placement implements MeterBinder {
 				rules.constraints().isEmpty() ? Map.of() : this.successors.successors());
 	}
 
-	/**
-	 * An older node would serve a domain without its password, or recreate a container
-	 * without its failover.
-	 */
+	/** An older node would recreate a container without its failover. */
 	private void checkVersions(CreateOrder order) {
 		if (order.spec().path("Labels").has(Labels.FAILOVER_POLICY) && !order.caller().equals(Caller.NODE)) {
 			this.nodes.all()
 				.forEach((node) -> node.require(Capability.FAILOVER_LABEL,
 						"ignores the label " + Labels.FAILOVER_POLICY));
 		}
-		SiteLabels.findOption(order.spec().path("Labels").propertyNames())
-			.filter((label) -> !order.caller().equals(Caller.NODE))
-			.ifPresent((label) -> this.nodes.all()
-				.forEach((node) -> node.require(Capability.SITE_OPTIONS, "ignores the label " + label)));
 	}
 
 	private static List<Candidates.NewThing> unclaimed(VolumeFilter volumes, LocalityFilter locality) {

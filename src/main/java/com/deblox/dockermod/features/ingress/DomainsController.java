@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.tokens.TokenNames;
 import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
@@ -78,11 +77,6 @@ class DomainsController {
 		SiteCertificate present = this.store.certificate(name);
 		Attempt before = this.store.attempt(name);
 		boolean isOwn = present != null && present.source().equals(SiteCertificate.OWN);
-		if (before == null && isOwn) {
-			this.sites.findNodeWithoutOptions().ifPresent((node) -> {
-				throw NodeCalls.older(node, "orders no certificate beside an added one");
-			});
-		}
 		this.store.putAttempt(name, new Attempt((before != null) ? before.orders() : 0, 0, null, isOwn));
 		return list(request);
 	}

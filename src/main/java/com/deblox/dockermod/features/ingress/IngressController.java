@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.JsonBodies;
@@ -83,10 +82,6 @@ class IngressController {
 	}
 
 	private Stream<Dependent> dependentsOf(SiteCertificate own) {
-		if (this.sites.findNodeWithoutOptions().isPresent()) {
-			// such a node orders a successor only after the removal
-			return Stream.empty();
-		}
 		return this.sites.domains()
 			.stream()
 			.filter((domain) -> this.store.dependsOn(domain, own))
@@ -126,7 +121,6 @@ class IngressController {
 		if (this.store.middlewares().findAny().isPresent()) {
 			checkMiddlewaresAreKnown();
 		}
-		checkTrustIsKnown(this.store.trusted());
 		this.store.addHosts(hosts, email);
 		return show(List.of());
 	}
@@ -152,16 +146,8 @@ class IngressController {
 		trusted.findFlaw().ifPresent((flaw) -> {
 			throw BadRequests.badRequest(flaw);
 		});
-		checkTrustIsKnown(trusted);
 		this.store.putTrusted(trusted);
 		return show(List.of());
-	}
-
-	private void checkTrustIsKnown(TrustedProxies trusted) {
-		List<NodeName> older = this.nodes.lacking(Capability.TRUSTED_PROXIES);
-		if (!older.isEmpty() && !trusted.equals(TrustedProxies.NONE)) {
-			throw NodeCalls.older(older.getFirst(), "knows no trusted proxies");
-		}
 	}
 
 	@PostMapping("/cluster/ingress/certificates")

@@ -115,11 +115,6 @@ final class IngressStore {
 		return (trusted != null) ? trusted : TrustedProxies.NONE;
 	}
 
-	/** Returns when they were set, in seconds since 1970. */
-	long trustedSince() {
-		return Objects.requireNonNullElse(find(TRUSTED, (entry) -> entry.changed() / 1000), 0L);
-	}
-
 	void putTrusted(TrustedProxies trusted) {
 		putOnDisk(TRUSTED, trusted);
 	}

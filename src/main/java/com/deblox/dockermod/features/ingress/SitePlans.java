@@ -12,10 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -50,10 +48,6 @@ public final class SitePlans {
 				this.sites.findObstacle(route.middlewares())
 					.ifPresent((obstacle) -> obstacles.add(String.valueOf(obstacle.getMessage())));
 			}
-			SiteLabels.findOption(labels.keySet())
-				.ifPresent((label) -> this.sites.findNodeWithoutOptions()
-					.ifPresent(
-							(node) -> obstacles.add(NodeCalls.older(node, "ignores the label " + label).getMessage())));
 			// a missing port must not hide the obstacles above
 			DomainLabels.parse(labels, service.exposed());
 		}

@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -156,22 +155,9 @@ public final class Sites {
 			.toList();
 	}
 
-	Optional<NodeName> findNodeWithoutOptions() {
-		return this.nodes.lacking(Capability.SITE_OPTIONS).stream().findFirst();
-	}
-
 	@Nullable IngressProblem proxyProblem(NodeName host) {
 		Report report = this.store.report(host);
-		return (report != null && report.proxyProblem() != null) ? report.proxyProblem()
-				: findDistrust(host).orElse(null);
-	}
-
-	private Optional<IngressProblem> findDistrust(NodeName host) {
-		return (isOutdated(host) && this.nodes.lacking(Capability.TRUSTED_PROXIES).contains(host)) ? Optional
-			.of(new IngressProblem(Subject.HOST, host.value(), host.value(), "", this.store.trustedSince(),
-					"it has an older version of DockerMod, which takes a load balancer for the visitor",
-					"upgrade " + host))
-				: Optional.empty();
+		return (report != null) ? report.proxyProblem() : null;
 	}
 
 	/** Returns the reports of the ingress hosts that are serving. */
@@ -244,7 +230,6 @@ public final class Sites {
 	public List<IngressProblem> problems() {
 		List<IngressProblem> problems = new ArrayList<>();
 		reports().filter((report) -> isMember(report.node())).forEach((report) -> problems.addAll(report.problems()));
-		this.store.hosts().forEach((host) -> findDistrust(host).ifPresent(problems::add));
 		List<Replica> replicas = reports().flatMap((report) -> report.replicas().stream()).toList();
 		replicas.stream()
 			.filter(intrudesAmong(replicas))

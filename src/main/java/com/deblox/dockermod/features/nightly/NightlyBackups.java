@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.placement.HostSuccessors;
@@ -82,9 +80,6 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	/** A node also gets the names that its predecessor had got in an earlier restore. */
 	void addSuccessors(Map<String, String> added) {
 		added.values().forEach(this.nodes::get);
-		this.nodes.lacking(Capability.BACKUP_TRIES).stream().findFirst().ifPresent((node) -> {
-			throw NodeCalls.older(node, "knows no successor of a lost host");
-		});
 		// a cluster whose backups are files has no record yet
 		if (clusterId().isEmpty()) {
 			expect(false);

@@ -23,25 +23,26 @@ class CapabilityTests {
 				"SHARDS,FAILOVER,MOVES,UPDATES,PROBLEM_REPORTS,USER_BUILDS,TEAM_TOKENS,BACKUP_PLANS,RESTORE_CHOICES,"
 						+ "PROJECT_OWNERS,KEPT_IMAGES,FILE_MOUNTS,FOLDER_MOUNTS,VOLUME_HOMES,DEPLOYS,HOOKS,HISTORY,"
 						+ "RESTORE_STARTS,RESTORE_SUBFOLDERS,INGRESS,SNAPSHOTS,SECRETS,HOLDS,MIDDLEWARES,RESTORE_COPIES,"
-						+ "BACKUP_LABELS,TRUSTED_PROXIES,SITE_OPTIONS,FULL_HOMES,RESTORE_DEPLOYS,BACKUP_TRIES");
+						+ "BACKUP_LABELS,TRUSTED_PROXIES,SITE_OPTIONS,FULL_HOMES,RESTORE_DEPLOYS,BACKUP_TRIES,"
+						+ "TASKS,SCHEDULES,LIVE_BACKUPS,IMAGE_SPELLINGS,FAILOVER_LABEL,RESTORE_SKIPS,KEPT_LOGS");
 	}
 
 	@Test
 	void requireRefusesWhatAMemberHasNotPublishedUntilItIsLost() {
 		try (TestNode own = TestNode.start("own", null)) {
-			try (TestNode _ = TestNode.start("other", own, (config) -> config.getMemberAttributeConfig()
-				.setAttribute(HazelcastSettings.CAPABILITIES,
-						String.join(",", OldestRelease.CAPABILITIES) + ",FULL_HOMES,SITE_OPTIONS,OF_A_NEWER_NODE"))) {
+			try (TestNode _ = TestNode.start("other", own,
+					(config) -> config.getMemberAttributeConfig()
+						.setAttribute(HazelcastSettings.CAPABILITIES,
+								String.join(",", OldestRelease.CAPABILITIES) + ",TASKS,SCHEDULES,OF_A_NEWER_NODE"))) {
 				assertThat(own.nodes.get("own").capabilities()).containsExactlyInAnyOrder(Capability.values());
 				Node other = own.nodes.get("other");
-				assertThat(other.capabilities()).containsExactlyInAnyOrder(Capability.FULL_HOMES,
-						Capability.SITE_OPTIONS);
+				assertThat(other.capabilities()).containsExactlyInAnyOrder(Capability.TASKS, Capability.SCHEDULES);
 				assertThatExceptionOfType(EngineException.class)
-					.isThrownBy(() -> other.require(Capability.BACKUP_TRIES, "tries no backup"))
-					.withMessage("other has an older version of DockerMod, which tries no backup: upgrade other first");
+					.isThrownBy(() -> other.require(Capability.KEPT_LOGS, "keeps no logs"))
+					.withMessage("other has an older version of DockerMod, which keeps no logs: upgrade other first");
 			}
 			await().until(() -> own.sees("other", NodeState.LOST));
-			assertThat(own.nodes.get("other").lacks(Capability.BACKUP_TRIES)).isFalse();
+			assertThat(own.nodes.get("other").lacks(Capability.KEPT_LOGS)).isFalse();
 		}
 	}
 

@@ -3,7 +3,6 @@ package com.deblox.dockermod.core.placement;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -66,33 +65,6 @@ class GuardFilterTests {
 		assertThatThrownBy(() -> placement.candidates(order)).hasMessageContainingAll(Labels.FAILOVER_POLICY,
 				"upgrade c first");
 		assertThat(candidates(placement, "on-node-failure-or-split")).contains(RoutingCluster.A);
-	}
-
-	@Test
-	void candidatesWhenAMemberWouldIgnoreANamedRouteNameIt() {
-		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.SITE_OPTIONS)))
-			.given(nodes)
-			.all();
-		Placement placement = this.cluster.placement(nodes);
-		ObjectNode spec = RoutingCluster.spec("alpine");
-		spec.putObject("Labels").put(Labels.MIDDLEWARES + ".admin", "staff");
-		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
-		assertThatThrownBy(() -> placement.candidates(order)).hasMessageContainingAll(Labels.MIDDLEWARES,
-				"upgrade c first");
-		assertThat(candidates(placement, "off")).contains(RoutingCluster.A);
-	}
-
-	@Test
-	void candidatesOfAFailoverLeaveOutAMemberThatWouldIgnoreANamedRoute() {
-		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.SITE_OPTIONS)))
-			.given(nodes)
-			.allKnown();
-		ObjectNode spec = RoutingCluster.spec("alpine");
-		spec.putObject("Labels").put(Labels.MIDDLEWARES + ".admin", "staff");
-		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, RequestContext.ofNode());
-		assertThat(this.cluster.placement(nodes).candidates(order).all()).containsExactly(RoutingCluster.A);
 	}
 
 	private static void guard(FakeDocker docker, int status, String answer) {

@@ -82,6 +82,7 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 		assumeTrue(Files.exists(Visitor.TRAEFIK), "Traefik needs micromamba");
 		assumeTrue(Lab.hasLandlock());
 		Path old = build("55c2a311");
+		Path next = build("37198ba8");
 		install(old);
 		startSites(old);
 		String archive = deployAndBackUp(old);
@@ -89,7 +90,13 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 		List<BigInteger> serials = serials();
 		long orders = orders();
 
-		Runnable upgrade = this::upgradeNodeByNode;
+		Runnable upgrade = () -> {
+			upgradeNodeByNode(next);
+			for (LabNode node : lab.nodes()) {
+				upgrade(node);
+				awaitSites();
+			}
+		};
 		for (LabNode home : lab.nodes()) {
 			upgrade = withVisitors(home, upgrade);
 		}
@@ -113,18 +120,18 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 	}
 
 	/** As in the manual, the next node does not wait for the proxy of the last one. */
-	private void upgradeNodeByNode() {
+	private void upgradeNodeByNode(Path release) {
 		List<String> outdated = INGRESS_HOSTS.stream().map(SitesUpgradeLabTests::proxyOf).toList();
-		upgrade(node1);
+		upgrade(node1, release);
 		awaitRoutePort(node2, node1);
 		awaitSitesAt(node2);
 
-		upgrade(node2);
+		upgrade(node2, release);
 		INGRESS_HOSTS.forEach((host) -> await(120).untilAsserted(
 				() -> assertThat(proxyOf(host)).as("the proxy of " + host.name()).isNotEmpty().isNotIn(outdated)));
 		awaitSites();
 
-		upgrade(node3);
+		upgrade(node3, release);
 		INGRESS_HOSTS.forEach((host) -> lab.nodes().forEach((home) -> awaitRoutePort(host, home)));
 		awaitSites();
 	}

@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.tasks.RunOnce;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import com.deblox.dockermod.features.backups.plan.RestoreRefusals;
@@ -104,7 +103,6 @@ public record ArchiveTransfer(Cluster cluster, DataHosts hosts, ToolContainers t
 	/** Lets another node restore what a helper of this one has unpacked. */
 	JsonNode passOn(UnpackedArchive unpacked, NodeName home, RestoreOptions options, Consumer<JsonNode> progress,
 			RequestContext context) {
-		this.cluster.node(home.value()).require(Capability.RESTORE_DEPLOYS, "cannot take over a restore");
 		RestoreForwarder.checkSkips(this.cluster, home, options);
 		return RestoreForwarder.send(this.cluster, home,
 				options.from(unpacked.volume().name()).addTo(RestoreForwarder.PATH), InputStream.nullInputStream(),

@@ -288,7 +288,6 @@ public final class Backups {
 				errors.add("The backup lacks the data on " + node + ", if it has any: " + reason);
 			}
 		});
-		this.expected.checkLabelsKnown(plans);
 		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context,
 				(drift) -> manifest.addDrift(List.of(drift))));
 		MoveOrder subject = found.getFirst().order();

@@ -198,28 +198,6 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 					.toList();
 	}
 
-	/**
-	 * Refuses to let an older node copy the open files of a database, whose label it
-	 * ignores.
-	 */
-	void checkLabelsKnown(Map<NodeName, BackupPlan.Summary> plans) {
-		for (NodeName node : this.hosts.nodes().lacking(Capability.BACKUP_LABELS)) {
-			BackupPlan.Summary plan = plans.get(node);
-			if (plan == null || plan.mounts() == null) {
-				continue;
-			}
-			for (ContainerSummary row : this.hosts.open(node, RequestContext.ofNode())
-				.listContainers("status", "running")) {
-				if (row.hasLabel(Labels.BACKUP)
-						&& plan.mounts().stream().anyMatch((mount) -> mount.container().equals(row.name()))
-						&& (plan.stopped() == null || !plan.stopped().contains(row.name()))) {
-					throw DataHost.refusal(node + " has an older version of DockerMod, which ignores the label "
-							+ Labels.BACKUP + " of " + row.name() + ": upgrade it first, or use --stop");
-				}
-			}
-		}
-	}
-
 	/** An older node would stop a service with this word, or call its label wrong. */
 	void checkLiveKnown(NodeName node, MoveOrder order) {
 		if (!this.hosts.nodes().lacking(Capability.LIVE_BACKUPS).contains(node)) {

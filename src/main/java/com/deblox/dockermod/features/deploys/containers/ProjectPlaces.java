@@ -17,7 +17,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -159,9 +158,8 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 		Node home = this.cluster.node(project.node());
 		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() && indexed(project.name(), caller)
 			.anyMatch((entry) -> homeOf(entry).equals(project.node()) && !entry.node().equals(home.name()));
-		return avoidsHome ? findSubstitute().filter((node) -> node.hasRoom() && !node.lacks(Capability.FULL_HOMES))
-			.map(Node::name)
-			.orElseGet(() -> readerOf(project)) : readerOf(project);
+		return avoidsHome ? findSubstitute().filter(Node::hasRoom).map(Node::name).orElseGet(() -> readerOf(project))
+				: readerOf(project);
 	}
 
 	/** Returns the node that reads the files of a project: its home, if that is up. */

@@ -1,9 +1,7 @@
 package com.deblox.dockermod.features.backups.restore;
 
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -11,7 +9,6 @@ import com.deblox.dockermod.cluster.membership.NodeFixtures;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -30,19 +27,6 @@ class OlderNodeBackupsTests {
 				InputStream.nullInputStream(), options, (line) -> {
 				}, Requests.ORIGIN))
 			.withMessageContaining("takes --skip only with --as: upgrade old first");
-		assertThat(cluster.engine("old").asked).isEmpty();
-	}
-
-	@Test
-	void dryRunWhenTargetIsOlderReadsTheArchiveAndPromisesNothing() {
-		FakeCluster cluster = new FakeCluster(NodeFixtures.lacking("old", Capability.RESTORE_DEPLOYS));
-		InputStream archive = new ByteArrayInputStream(new byte[512]);
-		JsonNode result = new RestoreForwarder(cluster, mock()).restore("old", archive,
-				new RestoreOptions(true, List.of(), true, null, List.of(), false, List.of(), Map.of(), true, null),
-				(line) -> {
-				}, Requests.ORIGIN);
-		assertThat(result.toString()).contains("\"checked\":false", "\"complete\":false", "old has an older version");
-		assertThat(archive).isEmpty();
 		assertThat(cluster.engine("old").asked).isEmpty();
 	}
 

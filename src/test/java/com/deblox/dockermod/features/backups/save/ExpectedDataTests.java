@@ -26,7 +26,6 @@ import com.deblox.dockermod.features.deploys.ServicePlacement;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
-import com.deblox.dockermod.features.moves.MountReport;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
@@ -39,7 +38,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
@@ -94,18 +92,6 @@ class ExpectedDataTests {
 				"'db': {'labels': {'dockermod.backup.dump': 'dump'}, 'volumes': [{'type': 'bind', 'source': '/srv/p/init', 'target': '/i', 'read_only': true}]}");
 		assertThat(missing(Map.of("web", 0, "db", 0))).contains("lacks the dump of the service db");
 		assertThat(missing(Map.of("web", 0))).isEmpty();
-	}
-
-	@Test
-	void olderNodeCopiesALabelledDatabaseOnlyIfItStopsIt() {
-		when(this.hosts.nodes().lacking(Capability.BACKUP_LABELS)).thenReturn(List.of(SELF));
-		when(this.host.listContainers("status", "running")).thenReturn(
-				List.of(new ContainerSummary(json("{'Names': ['/db'], 'Labels': {'dockermod.backup': 'postgres'}}")),
-						new ContainerSummary(json("{'Names': ['/web']}"))));
-		assertThatThrownBy(() -> checkLabels("db", List.of())).hasMessageContaining(
-				"b has an older version of DockerMod, which ignores the label dockermod.backup of db");
-		assertThatNoException().isThrownBy(() -> checkLabels("db", List.of("db")));
-		assertThatNoException().isThrownBy(() -> checkLabels("web", List.of()));
 	}
 
 	@ParameterizedTest
@@ -176,13 +162,6 @@ class ExpectedDataTests {
 		assertThat(writers.findOpenDatabases(List.of(), List.of(new ContainerDetails(db)))).isEmpty();
 		hostHas("other", "d");
 		assertThat(writers.findOpenDatabases(List.of(), List.of())).isEmpty();
-	}
-
-	private void checkLabels(String saved, List<String> stopped) {
-		MountReport mount = new MountReport("b", saved, saved, "/d", "volume", "data", "volumes/data", null, null);
-		new ExpectedData(mock(), this.resources, this.hosts, mock(), this.projects, mock(), mock(), this.rules, mock())
-			.checkLabelsKnown(Map.of(SELF, new BackupPlan.Summary(Map.of(), true, !stopped.isEmpty(), List.of(),
-					stopped, List.of(mount), null, null, null, null, null)));
 	}
 
 	/** Returns the errors of a backup that has the project's folder, and only web. */
