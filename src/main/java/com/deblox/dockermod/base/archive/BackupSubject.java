@@ -2,6 +2,7 @@ package com.deblox.dockermod.base.archive;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -70,7 +71,7 @@ public record BackupSubject(String kind, String name, String owner, String from)
 	}
 
 	private String withOwner() {
-		return (this.owner.isEmpty() ? "" : this.owner + "/") + this.name;
+		return new ProjectName(this.owner, this.name).key();
 	}
 
 	private String onHost() {

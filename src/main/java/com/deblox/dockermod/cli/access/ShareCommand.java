@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
@@ -135,7 +136,7 @@ public final class ShareCommand implements Callable<Integer> {
 				List.of("ID", "Project", "Owner", "Issued", "Expires", "State"));
 		for (JsonNode share : this.parent.node().get(SHARES).path("tokens")) {
 			String owner = CliJson.text(share, "owner");
-			listing.row(CliJson.text(share, "id"), CliJson.text(share, "project"), owner.isEmpty() ? "-" : owner,
+			listing.row(CliJson.text(share, "id"), CliJson.text(share, "project"), ProjectName.writeOwner(owner),
 					CliJson.text(share, "issued"), CliJson.text(share, "expires"),
 					share.path("revoked").asBoolean() ? "revoked" : "valid");
 		}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.containers;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -52,7 +53,7 @@ public final class MoveSubject {
 	}
 
 	String withOwner(String name) {
-		return (this.owner == null) ? name : (this.owner.isEmpty() ? "-" : this.owner) + "/" + name;
+		return (this.owner == null) ? name : ProjectName.writeOwner(this.owner) + "/" + name;
 	}
 
 	public ObjectNode toOrder(String name) {

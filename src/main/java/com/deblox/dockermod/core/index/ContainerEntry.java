@@ -8,6 +8,7 @@ import java.util.Set;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -112,11 +113,15 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	}
 
 	/**
-	 * Returns the compose project, as in {@link #project(String, String)}, or an empty
+	 * Returns the {@linkplain ProjectName#key() key} of its compose project, or an empty
 	 * string.
 	 */
 	public String project() {
-		return project(this.labels.getOrDefault(Labels.PROJECT, ""), owner());
+		return projectName().key();
+	}
+
+	public ProjectName projectName() {
+		return ProjectName.of(owner(), this.labels.getOrDefault(Labels.PROJECT, ""));
 	}
 
 	/**
@@ -125,17 +130,6 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	 */
 	public static String indexed(String label) {
 		return (label.length() <= MAX_LABEL) ? label : "";
-	}
-
-	/**
-	 * Tells the compose projects of several owners apart, since they can have the same
-	 * name.
-	 * @param name the name of the project, or an empty string for none
-	 * @param owner the owner, or {@code null} for the administrators
-	 * @return the name, after the owner and a slash if there is an owner
-	 */
-	public static String project(String name, @Nullable String owner) {
-		return (owner == null || name.isEmpty()) ? name : owner + "/" + name;
 	}
 
 	/**

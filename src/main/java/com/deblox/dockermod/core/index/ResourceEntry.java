@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.index;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.CompactFields;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * are left out, and so are the networks that every node has.
  *
  * @param project the compose project that it ties to its home, as in
- * {@link ContainerEntry#project(String, String)}, or an empty string
+ * {@link ProjectName#key()}, or an empty string
  * @param owner the owner, or {@code null} if it belongs to the administrators
  * @param storage the storage of a volume; {@link VolumeStorage#HOST} for a network, and
  * for a volume of a node that is older than this field

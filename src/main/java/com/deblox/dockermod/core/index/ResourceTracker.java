@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +124,7 @@ final class ResourceTracker {
 		String label = labels.path(Caller.OWNER).asString("");
 		String owner = label.isEmpty() ? null : label.intern();
 		String project = isOfProject
-				? ContainerEntry.project(ContainerEntry.indexed(labels.path(Labels.PROJECT).asString("")), owner) : "";
+				? ProjectName.of(owner, ContainerEntry.indexed(labels.path(Labels.PROJECT).asString(""))).key() : "";
 		return new ResourceEntry(kind, name, this.self, project, owner, storage, network);
 	}
 

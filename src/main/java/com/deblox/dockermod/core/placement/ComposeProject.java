@@ -7,7 +7,7 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.base.labels.ProjectName;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,17 +26,16 @@ public final class ComposeProject {
 	 * Returns the project of a container, network or volume. Projects of several owners
 	 * can have the same name, and have nothing in common.
 	 * @param spec the create spec
-	 * @return the project, as in {@link ContainerEntry#project(String, String)}, or an
-	 * empty string
+	 * @return the project, as in {@link ProjectName#key()}, or an empty string
 	 */
 	public static String of(JsonNode spec, Caller caller) {
 		DockerObject object = DockerObject.of(spec);
-		return ContainerEntry.project(object.label(Labels.PROJECT), caller.ownerOfNew(object.label(Caller.OWNER)));
+		return ProjectName.of(caller.ownerOfNew(object.label(Caller.OWNER)), object.label(Labels.PROJECT)).key();
 	}
 
 	/** Returns the name of a project, for a message to its owner. */
 	static String name(String project) {
-		return project.substring(project.indexOf('/') + 1);
+		return ProjectName.ofKey(project).name();
 	}
 
 	/**

@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.placement;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -14,6 +13,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.Holds;
@@ -64,7 +64,7 @@ final class IndexedLocations implements Locations {
 			return caller.ownerOfNew(null);
 		}
 		return Stream.concat(Stream.of(caller.defaultOwner()), caller.owners().stream())
-			.filter((owner) -> !this.placement.projects().homes(ContainerEntry.project(name, owner)).isEmpty())
+			.filter((owner) -> !this.placement.projects().homes(ProjectName.of(owner, name).key()).isEmpty())
 			.findFirst()
 			.orElse(caller.defaultOwner());
 	}
@@ -129,7 +129,8 @@ final class IndexedLocations implements Locations {
 			return List.of();
 		}
 		// a restore brings the files along
-		if (this.holds.isRestoring(Objects.toString(old.owner(), ""), old.labels().getOrDefault(Labels.PROJECT, ""))) {
+		if (this.holds.isRestoring(ProjectName.ownerOfLabel(old.owner()),
+				old.labels().getOrDefault(Labels.PROJECT, ""))) {
 			return List.of();
 		}
 		return old.files()

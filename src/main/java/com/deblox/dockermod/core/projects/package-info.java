@@ -4,7 +4,7 @@
  * backups, failovers and deploys ask it, so that they agree.
  */
 @ApplicationModule(id = "projects",
-		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels", "tasks" })
+		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels", "tasks", "web" })
 @NullMarked
 package com.deblox.dockermod.core.projects;
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -158,7 +159,7 @@ final class UserEvents {
 			owner = (found != null) ? Provenance.ownerOfResource(found) : "";
 			this.owners.put(key, owner);
 		}
-		return owner.isEmpty() ? null : owner;
+		return ProjectName.labelOf(owner);
 	}
 
 }

@@ -27,6 +27,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -260,7 +261,7 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	/** Returns the owner of a network or a volume, or {@code null} if it has none. */
 	static @Nullable String ownerIn(JsonNode resource) {
 		String owner = Provenance.ownerOfResource(resource);
-		return owner.isEmpty() ? null : owner;
+		return ProjectName.labelOf(owner);
 	}
 
 	/**

@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.traffic;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +16,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -55,7 +55,7 @@ record ClusterTraffic(Cluster cluster, ContainerIndex index, TrafficProperties p
 	}
 
 	private static List<String> serviceOf(ContainerEntry container) {
-		return List.of(Objects.toString(container.owner(), ""), container.project(),
+		return List.of(ProjectName.ownerOfLabel(container.owner()), container.project(),
 				container.labels().getOrDefault(Labels.SERVICE, container.image().replaceFirst("[:@][^/]*$", "")));
 	}
 

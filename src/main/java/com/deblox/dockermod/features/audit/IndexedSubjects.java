@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -77,7 +77,7 @@ record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) imple
 	 * The reference can begin with an owner. Without one, the caller's own comes first.
 	 */
 	private List<Subject> findProject(String reference, Caller caller) {
-		String own = reference.contains("/") ? reference : ContainerEntry.project(reference, caller.ownerOfNew(null));
+		String own = reference.contains("/") ? reference : ProjectName.of(caller.ownerOfNew(null), reference).key();
 		boolean hasOwn = !this.containers.homes(own).isEmpty();
 		return this.containers.all()
 			.stream()
@@ -117,7 +117,7 @@ record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) imple
 		return new Subject(Subject.Kind.CONTAINER,
 				entry.names().isEmpty() ? "" : TemporaryName.original(entry.names().getFirst()), entry.id(),
 				entry.labels().getOrDefault(Labels.PROJECT, ""), entry.labels().getOrDefault(Labels.SERVICE, ""),
-				entry.image(), Objects.requireNonNullElse(entry.owner(), ""), entry.node().value());
+				entry.image(), ProjectName.ownerOfLabel(entry.owner()), entry.node().value());
 	}
 
 	private static List<Subject> describe(List<ResourceEntry> entries, Caller caller) {
@@ -128,14 +128,13 @@ record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) imple
 	/** A network of the cluster is on several nodes, and only one records its project. */
 	private static Subject describe(ResourceEntry entry) {
 		NetworkDefinition network = entry.network();
-		String owner = Objects.requireNonNullElse(entry.owner(), "");
+		String owner = ProjectName.ownerOfLabel(entry.owner());
 		if (network != null) {
 			return new Subject(Subject.Kind.NETWORK, entry.name(), network.id(),
 					new NetworkDetails(network.json()).label(Labels.PROJECT), "", "", owner, "");
 		}
 		return new Subject((entry.kind() == ResourceEntry.Kind.VOLUME) ? Subject.Kind.VOLUME : Subject.Kind.NETWORK,
-				entry.name(), "", entry.project().substring(entry.project().indexOf('/') + 1), "", "", owner,
-				entry.node().value());
+				entry.name(), "", ProjectName.ofKey(entry.project()).name(), "", "", owner, entry.node().value());
 	}
 
 }

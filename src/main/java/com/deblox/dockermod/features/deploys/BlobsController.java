@@ -11,7 +11,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.snapshots.SnapshotEditor;
 import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.features.snapshots.Snapshots;

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.request.CallReader;
@@ -21,7 +22,6 @@ import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 

@@ -16,10 +16,10 @@ import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 	private static final Duration SILENCE = Duration.ofMinutes(3);
 
 	boolean isHomeGone(ProjectId project) {
-		return this.nodes.isGone(new NodeName(project.node()));
+		return this.nodes.isGone(project.home());
 	}
 
 	EngineResponse awaitTurn(ProjectId project, ProjectChange.Kind kind, Duration patience, RequestContext context) {

@@ -9,19 +9,19 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
@@ -86,8 +86,8 @@ final class DeployHolds {
 	 * projects by load. A {@code docker compose up} through another node can be faster.
 	 */
 	private String claim(ProjectId project, RequestContext context) {
-		String name = ContainerEntry.project(project.name(), context.caller().ownerOfNew(null));
-		NodeName first = this.claims.claim(PlaceClaims.Kind.PROJECT, name, new NodeName(project.node()), context);
+		String name = ProjectName.of(context.caller().ownerOfNew(null), project.name()).key();
+		NodeName first = this.claims.claim(PlaceClaims.Kind.PROJECT, name, project.home(), context);
 		if (!first.value().equals(project.node())
 				&& !this.places.homes(project.name(), context.caller()).contains(project.node())) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name()

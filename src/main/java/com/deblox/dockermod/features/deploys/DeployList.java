@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.logs.KeptLogs;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 

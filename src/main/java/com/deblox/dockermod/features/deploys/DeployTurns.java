@@ -19,9 +19,9 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 

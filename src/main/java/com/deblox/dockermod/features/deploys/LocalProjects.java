@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
@@ -38,7 +39,6 @@ import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import tools.jackson.databind.json.JsonMapper;
 

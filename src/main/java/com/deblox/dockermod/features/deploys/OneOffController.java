@@ -5,11 +5,11 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.extensions.NextRuns;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffCommand;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.JsonBodies;
 import com.deblox.dockermod.server.rest.ObservedRequests;
@@ -18,12 +18,11 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import tools.jackson.databind.JsonNode;
 
 /** Serves {@code dockermod run}, and the list of detached runs. */
 @ApiController

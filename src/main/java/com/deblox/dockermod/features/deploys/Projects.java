@@ -17,7 +17,9 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -30,7 +32,6 @@ import com.deblox.dockermod.features.deploys.purge.PurgePlanner;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -301,9 +302,7 @@ public final class Projects implements Secrets.Deployments {
 	 * @param project the project, as the index names it
 	 */
 	public void moved(String project, NodeName from, NodeName to) {
-		int slash = project.indexOf('/');
-		String name = project.substring(slash + 1);
-		moved(new ProjectId(name, project.substring(0, Math.max(0, slash)), from.value()), to);
+		moved(ProjectId.at(ProjectName.ofKey(project), from), to);
 	}
 
 	void moved(ProjectId old, NodeName to) {
@@ -345,7 +344,7 @@ public final class Projects implements Secrets.Deployments {
 			.filter((stored) -> stored.project().name().equals(project.name())
 					&& this.containers.hasFailedOver(project, stored, context))
 			.findFirst()
-			.ifPresent((stored) -> moved(stored.project(), new NodeName(project.node())));
+			.ifPresent((stored) -> moved(stored.project(), project.home()));
 	}
 
 	void checkUse(Target target) {

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
@@ -20,7 +20,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -201,7 +200,7 @@ class ProjectsController {
 		Projects.Target target = projects.target(name, node, ObservedRequests.context(request));
 		// name only the project in the audit log, because compose's own requests name the
 		// containers
-		String owner = Objects.requireNonNullElse(target.context().caller().ownerOfNew(null), "");
+		String owner = ProjectId.ownerOf(target.context().caller());
 		ObservedRequests.about(request,
 				(subjects) -> subjects.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", owner, "")));
 		return target;

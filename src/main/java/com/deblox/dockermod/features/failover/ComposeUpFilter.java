@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -212,7 +213,7 @@ public final class ComposeUpFilter implements EngineFilter {
 	}
 
 	private static String projectOf(ResourceEntry network) {
-		return ContainerEntry.project(projectName(network), network.owner());
+		return ProjectName.of(network.owner(), projectName(network)).key();
 	}
 
 	private static String projectName(ResourceEntry network) {

@@ -3,14 +3,13 @@ package com.deblox.dockermod.features.failover;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.events.Relocation;
-import com.deblox.dockermod.core.index.ContainerEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +67,7 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 
 	/** Returns the verified owner, or an empty string for the administrators. */
 	String owner() {
-		return Objects.requireNonNullElse(this.summary.owner(), "");
+		return ProjectName.ownerOfLabel(this.summary.owner());
 	}
 
 	boolean runs() {
@@ -162,7 +161,7 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 
 		/** Returns its compose project as the index names it, or an empty string. */
 		String project() {
-			return ContainerEntry.project(this.labels.getOrDefault(Labels.PROJECT, ""), owner());
+			return ProjectName.of(owner(), this.labels.getOrDefault(Labels.PROJECT, "")).key();
 		}
 
 	}

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.images.ComposeImage;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -89,7 +90,7 @@ record PortableSpec(ObjectNode spec, List<String> digests, @Nullable String plat
 		String owner = container.owner();
 		Map<String, String> labels = new TreeMap<>();
 		for (String name : ContainerEntry.LABELS) {
-			String value = name.equals(Caller.OWNER) ? (owner.isEmpty() ? null : owner)
+			String value = name.equals(Caller.OWNER) ? ProjectName.labelOf(owner)
 					: container.labels().path(name).stringValue(null);
 			if (value != null) {
 				labels.put(name, ContainerEntry.indexed(value));

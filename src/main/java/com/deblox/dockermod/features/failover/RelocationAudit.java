@@ -1,11 +1,11 @@
 package com.deblox.dockermod.features.failover;
 
 import java.util.List;
-import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.events.RelocatedContainer;
 import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.core.events.RelocationListener;
@@ -69,7 +69,7 @@ final class RelocationAudit implements RelocationListener {
 				.add(new Subject(Subject.Kind.CONTAINER, container.name(), container.id(),
 						container.labels().getOrDefault(Labels.PROJECT, ""),
 						container.labels().getOrDefault(Labels.SERVICE, ""), container.image(),
-						Objects.requireNonNullElse(container.owner(), ""), this.self.value()));
+						ProjectName.ownerOfLabel(container.owner()), this.self.value()));
 			record.setResponse(this.self, HttpStatus.CREATED.value(), null);
 		}
 	}

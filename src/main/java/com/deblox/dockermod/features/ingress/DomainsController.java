@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.tokens.TokenNames;
 import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -47,7 +48,7 @@ class DomainsController {
 	Domains list(HttpServletRequest request) {
 		List<String> hosts = this.store.hosts().stream().map(NodeName::value).toList();
 		Caller caller = ObservedRequests.context(request).caller();
-		Predicate<String> sees = (owner) -> caller.sees(owner.isEmpty() ? null : owner);
+		Predicate<String> sees = (owner) -> caller.sees(ProjectName.labelOf(owner));
 		return new Domains(hosts,
 				this.sites.all().stream().filter((site) -> sees.test(site.owner())).map(this::describe).toList(),
 				this.store.grants().filter((grant) -> sees.test(grant.owner())).toList(),
@@ -61,7 +62,7 @@ class DomainsController {
 
 	private Domain describe(Site site) {
 		SiteCertificate certificate = this.store.certificate(site.address().domain());
-		return new Domain(site.address().domain(), site.address().path(), site.owner().isEmpty() ? null : site.owner(),
+		return new Domain(site.address().domain(), site.address().path(), ProjectName.labelOf(site.owner()),
 				site.replicas().stream().map(Replica::title).distinct().sorted().toList(), this.sites.countReady(site),
 				site.replicas().size(), site.middlewares(),
 				(certificate != null) ? ShownCertificate.of(certificate) : null);

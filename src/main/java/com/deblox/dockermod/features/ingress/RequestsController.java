@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.requests.LoggedRequest;
@@ -75,7 +76,7 @@ class RequestsController {
 
 	private Stream<Site> visibleSites(HttpServletRequest request) {
 		Caller caller = ObservedRequests.context(request).caller();
-		return this.sites.all().stream().filter((site) -> caller.sees(site.owner().isEmpty() ? null : site.owner()));
+		return this.sites.all().stream().filter((site) -> caller.sees(ProjectName.labelOf(site.owner())));
 	}
 
 	private List<NodeResponse> ask(AccessLog.Query query) {

@@ -20,7 +20,7 @@
 		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "helpers", "holds",
 				"index", "labels", "linux", "membership", "networks", "outgoing", "provisioning", "recreation",
 				"replication", "rest", "routing", "security", "settings", "tasks", "traffic", "web", "tokens",
-				"compose", "projectfiles", "deploys", "deploys :: extensions", "problems" })
+				"compose", "projectfiles", "deploys", "deploys :: extensions", "problems", "projects" })
 @NullMarked
 package com.deblox.dockermod.features.ingress;
 

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.logs;
 
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,6 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
@@ -53,7 +53,7 @@ final class Successions {
 	 * successor.
 	 */
 	boolean isChanging(ContainerEntry container) {
-		String owner = Objects.requireNonNullElse(container.owner(), "");
+		String owner = ProjectName.ownerOfLabel(container.owner());
 		return this.holds.isChanging(owner, container.labels().getOrDefault(Labels.PROJECT, ""))
 				|| this.holds.isChanging(HoldScope.container(owner, container.name(), container.node()));
 	}

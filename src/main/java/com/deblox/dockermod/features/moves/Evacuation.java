@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -112,7 +113,7 @@ public final class Evacuation {
 		orders(this.hosts.open(node, context)).forEach((order) -> {
 			ObjectNode move = moves.addObject().put(order.kind(), order.name()).put("from", order.from());
 			if (order.owner() != null) {
-				move.put(MoveOrder.OWNER, order.owner().isEmpty() ? "-" : order.owner());
+				move.put(MoveOrder.OWNER, ProjectName.writeOwner(order.owner()));
 			}
 		});
 		return preview;

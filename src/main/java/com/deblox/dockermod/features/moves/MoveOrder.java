@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 					+ "group after @, or - for the administrators, and leave it out for a container or a volume");
 		}
 		String owner = json.path(OWNER).stringValue(null);
-		return "-".equals(owner) ? "" : owner;
+		return (owner != null) ? ProjectName.readOwner(owner) : null;
 	}
 
 	private static @Nullable String name(JsonNode json, String field) {

@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -151,11 +152,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 
 	/** Returns the project of an object as the index names it, or an empty string. */
 	static String projectOf(DockerObject object) {
-		return project(object.label(Labels.PROJECT), DataHost.owner(object));
-	}
-
-	private static String project(String name, String owner) {
-		return ContainerEntry.project(name, owner.isEmpty() ? null : owner);
+		return new ProjectName(DataHost.owner(object), object.label(Labels.PROJECT)).key();
 	}
 
 	/**
@@ -221,7 +218,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 				throw DataHost.refusal(
 						"The containers and volumes of the project " + this.order.name() + " have different owners ("
 								+ Stream.of(owner(), DataHost.owner(object))
-									.map(NameMatches::show)
+									.map(ProjectName::describeOwner)
 									.collect(Collectors.joining(", "))
 								+ "): remove those that do not belong to it");
 			});
@@ -247,12 +244,12 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 			.filter((object) -> !object.label(Labels.PROJECT).isEmpty())
 			.map(DataHost::owner)
 			.findFirst()
-			.orElse(Objects.toString(this.order.owner(), ""));
+			.orElse(ProjectName.ownerOfLabel(this.order.owner()));
 	}
 
 	/** Returns the project as the index names it, or an empty string. */
 	String project() {
-		return isProject() ? project(this.order.name(), owner()) : "";
+		return isProject() ? new ProjectName(owner(), this.order.name()).key() : "";
 	}
 
 	/** Returns the names of the volumes whose files are copied. */

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.moves;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -10,12 +9,13 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.helpers.DataHost;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,13 +45,13 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 					.toList(),
 				resources.volumes()
 					.stream()
-					.filter((volume) -> volume.project().equals(ContainerEntry.project(name, volume.owner()))
+					.filter((volume) -> volume.project().equals(ProjectName.of(volume.owner(), name).key())
 							&& isOn(volume.node(), node))
 					.toList(),
 				order.kind().equals(MoveOrder.PROJECT) ? List.of()
 						: containers.byName(name).stream().filter((entry) -> isOn(entry.node(), node)).toList(),
 				withJobs.stream()
-					.filter((project) -> project.name().equals(name) && isOn(new NodeName(project.node()), node))
+					.filter((project) -> project.name().equals(name) && isOn(project.home(), node))
 					.toList());
 	}
 
@@ -68,14 +68,10 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 		Set<String> owners = owners();
 		if (order.owner() == null && owners.size() > 1) {
 			throw DataHost.refusal("The name " + order.name() + " means something else for each of "
-					+ owners.stream().map(NameMatches::show).collect(Collectors.joining(", "))
+					+ owners.stream().map(ProjectName::describeOwner).collect(Collectors.joining(", "))
 					+ ": name the owner with --owner (--owner - for the administrators)");
 		}
 		return (owners.size() == 1 && owners.iterator().next().equals(order.owner())) ? order.withOwner(null) : order;
-	}
-
-	static String show(String owner) {
-		return owner.isEmpty() ? "the administrators" : owner;
 	}
 
 	private Set<String> owners() {
@@ -86,39 +82,40 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 			.anyMatch((volume) -> this.containers.stream()
 				.anyMatch((entry) -> entry.files() != null && entry.files().contains(volume.name())));
 		Set<String> owners = Stream
-			.concat(this.containers.stream().map((entry) -> orEmpty(entry.owner())),
+			.concat(this.containers.stream().map((entry) -> ProjectName.ownerOfLabel(entry.owner())),
 					this.volumes.stream()
-						.map((volume) -> orEmpty(volume.owner()))
+						.map((volume) -> ProjectName.ownerOfLabel(volume.owner()))
 						.filter((owner) -> !(isLent && owner.isEmpty())))
 			.collect(Collectors.toCollection(TreeSet::new));
 		this.withJobs.forEach((project) -> owners.add(project.owner()));
 		if (!owners.isEmpty()) {
-			this.namesakes.forEach((entry) -> owners.add(orEmpty(entry.owner())));
+			this.namesakes.forEach((entry) -> owners.add(ProjectName.ownerOfLabel(entry.owner())));
 		}
 		return owners;
 	}
 
 	/** Keeps what belongs to an owner, or everything for {@code null}. */
 	NameMatches only(@Nullable String owner) {
-		return (owner == null) ? this
-				: new NameMatches(
-						this.containers.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList(),
-						this.volumes.stream().filter((volume) -> owner.equals(orEmpty(volume.owner()))).toList(),
-						this.namesakes.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList(),
-						this.withJobs.stream().filter((project) -> owner.equals(project.owner())).toList());
+		return (owner == null) ? this : new NameMatches(
+				this.containers.stream()
+					.filter((entry) -> owner.equals(ProjectName.ownerOfLabel(entry.owner())))
+					.toList(),
+				this.volumes.stream()
+					.filter((volume) -> owner.equals(ProjectName.ownerOfLabel(volume.owner())))
+					.toList(),
+				this.namesakes.stream()
+					.filter((entry) -> owner.equals(ProjectName.ownerOfLabel(entry.owner())))
+					.toList(),
+				this.withJobs.stream().filter((project) -> owner.equals(project.owner())).toList());
 	}
 
 	/** Returns the nodes with containers, volumes or jobs of the project, sorted. */
 	Set<NodeName> nodes() {
 		return Stream
 			.of(this.containers.stream().map(ContainerEntry::node), this.volumes.stream().map(ResourceEntry::node),
-					this.withJobs.stream().map((project) -> new NodeName(project.node())))
+					this.withJobs.stream().map((project) -> project.home()))
 			.flatMap(Function.identity())
 			.collect(Collectors.toCollection(TreeSet::new));
-	}
-
-	private static String orEmpty(@Nullable String owner) {
-		return Objects.requireNonNullElse(owner, "");
 	}
 
 }

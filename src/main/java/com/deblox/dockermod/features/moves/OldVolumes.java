@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
@@ -46,8 +47,7 @@ record OldVolumes(String reference) {
 	}
 
 	private static String ownerOf(VolumeDetails volume) {
-		String owner = volume.label(Labels.MOVED_OWNER);
-		return owner.isEmpty() ? "-" : owner;
+		return ProjectName.writeOwner(volume.label(Labels.MOVED_OWNER));
 	}
 
 }

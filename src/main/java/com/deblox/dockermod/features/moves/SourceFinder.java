@@ -16,14 +16,15 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -52,8 +53,8 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 		if (ofOwner.containers().isEmpty() && ofOwner.withJobs().size() == 1) {
 			// nothing on the host may show the owner
 			ProjectId project = ofOwner.withJobs().getFirst();
-			return new Found(new NodeName(project.node()),
-					order.of(MoveOrder.PROJECT, order.name()).withOwner(project.owner()), true);
+			return new Found(project.home(), order.of(MoveOrder.PROJECT, order.name()).withOwner(project.owner()),
+					true);
 		}
 		if (!ofOwner.nodes().isEmpty() || order.kind().equals(MoveOrder.PROJECT)) {
 			return one(order.of(MoveOrder.PROJECT, order.name()), (from != null) ? Set.of(from) : ofOwner.nodes());
@@ -129,11 +130,10 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	}
 
 	private static EngineException notFound(String kind, MoveOrder order) {
-		return new EngineException(ErrorCode.NOT_FOUND, null,
-				"No such " + kind + ": " + order.name()
-						+ ((order.owner() != null) ? " of " + NameMatches.show(BadRequests.shown(order.owner())) : "")
-						+ ". '" + (order.kind().equals(MoveOrder.VOLUME) ? "docker volume ls" : "dockermod ps -a")
-						+ "' lists the names");
+		return new EngineException(ErrorCode.NOT_FOUND, null, "No such " + kind + ": " + order.name()
+				+ ((order.owner() != null) ? " of " + ProjectName.describeOwner(BadRequests.shown(order.owner())) : "")
+				+ ". '" + (order.kind().equals(MoveOrder.VOLUME) ? "docker volume ls" : "dockermod ps -a")
+				+ "' lists the names");
 	}
 
 	/**

@@ -5,7 +5,7 @@ import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.networks.Overlay;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -35,7 +35,7 @@ record LocalNetwork(String name, String idOfDaemon, int mtu, String project, boo
 
 	/** Returns the compose project of a network or a container, or an empty string. */
 	static String projectOf(DockerObject object) {
-		return ContainerEntry.project(object.label(Labels.PROJECT), object.labels().path(Caller.OWNER).asString(null));
+		return ProjectName.of(object.labels().path(Caller.OWNER).asString(null), object.label(Labels.PROJECT)).key();
 	}
 
 	String bridge() {

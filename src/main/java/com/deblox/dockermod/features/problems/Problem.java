@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.CompactFields;
 import com.deblox.dockermod.cluster.membership.HostNotice;
 import com.deblox.dockermod.core.holds.HoldRecord;
@@ -83,7 +84,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	 */
 	public static Problem of(Kind kind, NodeName node, String name, String owner, Instant since, String reason,
 			String output) {
-		return new Problem(kind, node, "", name, owner.isEmpty() ? null : owner, since.getEpochSecond(), 0,
+		return new Problem(kind, node, "", name, ProjectName.labelOf(owner), since.getEpochSecond(), 0,
 				shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
 	}
 

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.projectfiles;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.core.projects.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

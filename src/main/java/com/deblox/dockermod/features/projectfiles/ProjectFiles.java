@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.files.HostFolders;
 import com.deblox.dockermod.features.projectfiles.FolderPlan.Verdict;
 import org.jspecify.annotations.Nullable;

@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.files.HostFolders;
 import com.deblox.dockermod.features.projectfiles.FolderPlan.Verdict;
 import com.deblox.dockermod.features.snapshots.SnapshotId;

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.projects.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

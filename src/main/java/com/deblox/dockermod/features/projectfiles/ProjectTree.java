@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.snapshots.SnapshotId;
 
 /**

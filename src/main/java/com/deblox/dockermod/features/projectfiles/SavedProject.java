@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.snapshots.SnapshotId;
 import org.jspecify.annotations.Nullable;
 

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;

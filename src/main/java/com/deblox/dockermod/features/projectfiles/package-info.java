@@ -14,7 +14,8 @@
  */
 @ApplicationModule(id = "projectfiles",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "index", "labels", "linux",
-				"membership", "replication", "routing", "settings", "web", "helpers", "snapshots", "secrets", "tasks" })
+				"membership", "replication", "routing", "settings", "web", "helpers", "snapshots", "secrets", "tasks",
+				"projects" })
 @NullMarked
 package com.deblox.dockermod.features.projectfiles;
 

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.GoDuration;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

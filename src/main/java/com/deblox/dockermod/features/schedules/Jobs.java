@@ -15,13 +15,13 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.NextRuns;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled services of all projects. It answers from memory, on any node. */
@@ -85,8 +85,8 @@ record Jobs(ProjectCatalog catalog, RunRecords records, Nodes nodes, Clock clock
 	}
 
 	private static Problem describe(ProjectId project, List<Job.Trouble> troubles) {
-		return Problem.of(Problem.Kind.JOB_FAILED, new NodeName(project.node()),
-				project.name() + " on " + project.node(), project.owner(), troubles.getFirst().since(),
+		return Problem.of(Problem.Kind.JOB_FAILED, project.home(), project.name() + " on " + project.node(),
+				project.owner(), troubles.getFirst().since(),
 				troubles.stream().map(Job.Trouble::reason).collect(Collectors.joining("; ")) + ". 'dockermod status -p "
 						+ project.name() + "' shows the runs",
 				troubles.stream().map(Job.Trouble::detail).collect(Collectors.joining("\n")));

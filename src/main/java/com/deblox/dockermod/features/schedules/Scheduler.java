@@ -7,16 +7,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,7 +108,7 @@ final class Scheduler implements AutoCloseable {
 		if (project.node().equals(self.name().value())) {
 			return true;
 		}
-		Node home = this.jobs.nodes().find(new NodeName(project.node()));
+		Node home = this.jobs.nodes().find(project.home());
 		return job.schedule().failsOver() && home != null && home.state() != NodeState.UP && hasSettled(home)
 				&& this.jobs.nodes().up().stream().sorted().limit(1).anyMatch(self.name()::equals);
 	}

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
@@ -110,7 +111,7 @@ public record SecretRoutes(NodeName self, Secrets secrets) {
 
 	private static Map<String, String> labelsOf(Secret secret) {
 		Map<String, String> labels = new TreeMap<>(secret.labels());
-		labels.compute(Caller.OWNER, (key, sent) -> secret.name().owner().isEmpty() ? null : secret.name().owner());
+		labels.compute(Caller.OWNER, (key, sent) -> ProjectName.labelOf(secret.name().owner()));
 		return labels;
 	}
 

@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.updates;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -16,6 +15,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -108,19 +108,19 @@ final class AutomaticUpdates implements AutoCloseable {
 			else {
 				logger.info(
 						"The containers of {} skip this round of automatic updates, because their last one still runs",
-						owner.isEmpty() ? "the administrators" : owner);
+						ProjectName.describeOwner(owner));
 			}
 		});
 	}
 
 	private String ownerOf(UpdateTarget target) {
 		ContainerEntry entry = this.index.on(target.node(), target.id());
-		return (entry != null) ? Objects.requireNonNullElse(entry.owner(), "") : "";
+		return (entry != null) ? ProjectName.ownerOfLabel(entry.owner()) : "";
 	}
 
 	private void updateAll(String owner, List<UpdateTarget> targets, String round) {
 		try {
-			RequestContext context = new RequestContext(callerFor(owner.isEmpty() ? null : owner, this.people.get()),
+			RequestContext context = new RequestContext(callerFor(ProjectName.labelOf(owner), this.people.get()),
 					RequestId.random());
 			UpdatePlan plan = this.updater.plan(targets.stream().filter((target) -> isWanted(target, context)).toList(),
 					JsonNodeFactory.instance.objectNode(), null, context,

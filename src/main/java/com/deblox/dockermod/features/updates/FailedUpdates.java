@@ -4,13 +4,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -158,7 +158,7 @@ public final class FailedUpdates implements UpdateListener, ProblemSource {
 	}
 
 	private static String ownerOf(ContainerEntry entry) {
-		return Objects.requireNonNullElse(entry.owner(), "");
+		return ProjectName.ownerOfLabel(entry.owner());
 	}
 
 }

@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.images.ImageContent;
 import com.deblox.dockermod.features.updates.ImageVersion.Status;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +150,7 @@ final class ImageCheck {
 	}
 
 	private String describe(FailedUpdate failure) {
-		return this.context.caller().owns(failure.owner().isEmpty() ? null : failure.owner())
+		return this.context.caller().owns(ProjectName.labelOf(failure.owner()))
 				? "The update of " + failure.name() + " to this image failed: " + failure.reason()
 				: "An update to this image failed";
 	}

@@ -3,7 +3,6 @@ package com.deblox.dockermod.frontends.api;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -11,6 +10,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.core.tokens.SharedProjects;
@@ -106,7 +106,7 @@ class SharesController {
 		List<String> owners = this.index.all()
 			.stream()
 			.filter((entry) -> project.equals(entry.labels().get(Labels.PROJECT)) && caller.owns(entry.owner()))
-			.map((entry) -> Objects.requireNonNullElse(entry.owner(), ""))
+			.map((entry) -> ProjectName.ownerOfLabel(entry.owner()))
 			.filter((each) -> owner == null || owner.equals(each))
 			.distinct()
 			.sorted()

@@ -6,7 +6,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.placement.Locations;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ record ProjectFilter(Locations locations, NodeName self) {
 		for (String label : DaemonJson.names(DaemonJson.readParameter(request, "filters").path("label"))) {
 			if (label.startsWith(LABEL)) {
 				String name = label.substring(LABEL.length());
-				return this.locations.copy(ContainerEntry.project(name, this.locations.ownerOf(name, request.caller())),
+				return this.locations.copy(ProjectName.of(this.locations.ownerOf(name, request.caller()), name).key(),
 						this.self);
 			}
 			if (this.locations.isHostLabel(label)) {

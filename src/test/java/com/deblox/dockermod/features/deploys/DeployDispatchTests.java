@@ -6,10 +6,10 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.NodeFixtures;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

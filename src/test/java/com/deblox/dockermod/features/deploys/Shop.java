@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.holds.TestHolds;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.core.traffic.NoTraffic;
@@ -44,15 +45,13 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectFolders;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
 import com.deblox.dockermod.features.snapshots.Snapshots;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.util.unit.DataSize;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;

@@ -6,7 +6,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.index.ResourceEntry;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 

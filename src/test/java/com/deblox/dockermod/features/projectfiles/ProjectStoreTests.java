@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.projects.Project;
@@ -53,8 +54,7 @@ public record StaleProxies(DataHosts hosts, ContainerIndex index) {
 	}
 
 	private Stream<NodeName> hostsOf(ContainerDetails container) {
-		String project = ContainerEntry.project(container.label(Labels.PROJECT),
-				container.owner().isEmpty() ? null : container.owner());
+		String project = new ProjectName(container.owner(), container.label(Labels.PROJECT)).key();
 		Stream<NodeName> others = project.isEmpty() ? Stream.empty()
 				: this.index.byProject(project).stream().map(ContainerEntry::node);
 		return namedNetworks(container).isEmpty() ? Stream.empty()

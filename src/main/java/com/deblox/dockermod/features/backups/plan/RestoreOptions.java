@@ -9,7 +9,7 @@ import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 

@@ -16,14 +16,15 @@ import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,8 +143,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		return lost()
 			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and "
 					+ describe(last.subject(), last) + ": restore it, or give it up with 'dockermod backup --forget "
-					+ last.subject().name()
-					+ (last.subject().owner().isEmpty() ? "" : " --owner " + last.subject().owner()) + "'")
+					+ new ProjectName(last.subject().owner(), last.subject().name()).asArguments() + "'")
 			.sorted()
 			.toList();
 	}
@@ -154,7 +154,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	public synchronized void forget(MoveOrder order) {
 		List<BackupRecord> named = lost()
 			.filter((last) -> last.subject().name().equals(order.name())
-					&& last.subject().owner().equals(Objects.toString(order.owner(), "")))
+					&& last.subject().owner().equals(ProjectName.ownerOfLabel(order.owner())))
 			.toList();
 		if (named.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null, "No lost project has the name " + order.name()

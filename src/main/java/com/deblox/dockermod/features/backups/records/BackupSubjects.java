@@ -30,6 +30,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -39,6 +40,7 @@ import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.compose.IsolatedModel;
@@ -50,7 +52,6 @@ import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MoveOrder;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -90,7 +91,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 					this.catalog.withOnlyJobs()
 						.stream()
 						.filter((project) -> isWanted.test(project.name()))
-						.map(ProjectId::inIndex))
+						.map((project) -> project.projectName().key()))
 			.filter((project) -> !project.isEmpty())
 			.distinct()
 			.sorted()
@@ -107,7 +108,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 		if (all.isEmpty()) {
 			List<ProjectId> withJobs = this.catalog.withOnlyJobs()
 				.stream()
-				.filter((one) -> one.inIndex().equals(project))
+				.filter((one) -> one.projectName().key().equals(project))
 				.toList();
 			return withJobs.stream()
 				.map((one) -> new Found(new BackupSubject(MoveOrder.PROJECT, one.name(), one.owner(),
@@ -162,7 +163,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	/** Finds a subject again, unless it is gone. */
 	Optional<Found> find(BackupSubject subject) {
 		return (subject.kind().equals(MoveOrder.PROJECT)
-				? projectsOf(ContainerEntry.project(subject.name(), subject.owner().isEmpty() ? null : subject.owner()))
+				? projectsOf(new ProjectName(subject.owner(), subject.name()).key())
 				: others(subject.kind(), subject.name()).stream())
 			.filter((one) -> one.subject().equals(subject))
 			.findFirst();
@@ -173,11 +174,11 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	 * another subject or without any.
 	 */
 	@Nullable String daemonOf(BackupSubject subject) {
-		List<NodeName> nodes = !subject.kind().equals(MoveOrder.PROJECT) ? List.of() : this.containers
-			.byProject(ContainerEntry.project(subject.name(), subject.owner().isEmpty() ? null : subject.owner()))
-			.stream()
-			.map(ContainerEntry::node)
-			.toList();
+		List<NodeName> nodes = !subject.kind().equals(MoveOrder.PROJECT) ? List.of()
+				: this.containers.byProject(new ProjectName(subject.owner(), subject.name()).key())
+					.stream()
+					.map(ContainerEntry::node)
+					.toList();
 		return this.cluster.nodes()
 			.stream()
 			.filter((node) -> nodes.contains(node.name()))
@@ -269,11 +270,11 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 
 	private boolean isOutside(VolumeDetails volume, NodeName host, List<ProjectId> withJobs) {
 		String project = volume.label(Labels.PROJECT);
-		String indexed = ContainerEntry.project(project, volume.owner().isEmpty() ? null : volume.owner());
+		String indexed = new ProjectName(volume.owner(), project).key();
 		return OF_NODES.stream().noneMatch(volume::hasLabel) && !HostVolumes.hasProjectFiles(volume)
 				&& !volume.option("type").equals("tmpfs")
 				&& (project.isEmpty() || (this.containers.byProject(indexed).isEmpty() && withJobs.stream()
-					.noneMatch((one) -> one.inIndex().equals(indexed) && one.node().equals(host.value()))));
+					.noneMatch((one) -> one.projectName().key().equals(indexed) && one.node().equals(host.value()))));
 	}
 
 	private Map<NodeName, JsonNode> ask(DockerPath path, RequestContext context) {

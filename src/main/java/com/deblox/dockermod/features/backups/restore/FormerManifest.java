@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.archive.SavedContainer;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.plan.HostPart;
 import com.deblox.dockermod.features.backups.plan.RestorePlan;
@@ -16,7 +17,6 @@ import com.deblox.dockermod.features.backups.save.ExpectedData;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHosts;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 
 /**

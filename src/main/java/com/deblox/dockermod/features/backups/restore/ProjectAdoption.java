@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.backups.plan.RestoreRefusals;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
@@ -20,7 +21,6 @@ import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.ProjectTree;
@@ -47,7 +47,7 @@ public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectStar
 			.stream()
 			.map(StoredProject::project)
 			.filter((project) -> replaces && project.name().equals(saved.name()))
-			.map((project) -> new NodeName(project.node()))
+			.map(ProjectId::home)
 			.findFirst() : Optional.of(new NodeName(homes.getFirst())).filter((home) -> homes.size() == 1);
 	}
 

@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -30,6 +31,7 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -40,7 +42,6 @@ import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.moves.MoveOrder;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 						.filter((one) -> !plans.containsKey(one.node()))
 						.map((one) -> one.labels().getOrDefault(Labels.SERVICE, "")))
 			.toList();
-		ProjectId id = new ProjectId(order.name(), Objects.toString(member.owner(), ""), member.home().value());
+		ProjectId id = new ProjectId(order.name(), ProjectName.ownerOfLabel(member.owner()), member.home().value());
 		Map<String, Integer> deployed = this.catalog.lastDeployed(id);
 		SavedProject files = plans.values()
 			.stream()

@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -28,7 +29,7 @@ record StatelessHosts(ContainerIndex containers, ResourceIndex resources) {
 	 * @param saved the volumes and folders that the other hosts save
 	 */
 	boolean includes(NodeName lost, SavedProject files, ComposeModel model, List<String> saved) {
-		String project = ContainerEntry.project(files.name(), files.owner().isEmpty() ? null : files.owner());
+		String project = new ProjectName(files.owner(), files.name()).key();
 		List<ContainerEntry> all = this.containers.byProject(project);
 		// the home has the project's folder
 		return !all.isEmpty() && all.stream().noneMatch((one) -> one.home().equals(lost))

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.networks.NodePorts;
 import com.deblox.dockermod.core.projects.LostReplicas;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.compose.FileHosts;
@@ -39,7 +39,6 @@ import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
@@ -95,7 +94,7 @@ public final class DraftChecker {
 		ProjectLayout layout = request.layout();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
-		if (!waiting.hasHome() && this.places.isUp(new NodeName(project.node()))) {
+		if (!waiting.hasHome() && this.places.isUp(project.home())) {
 			waiting = waiting.withFullHome(ProjectContainers.rowsOf(existing));
 		}
 		DeployPlan plan;
@@ -202,9 +201,7 @@ public final class DraftChecker {
 
 	List<LostReplicas.Replica> findLost(ProjectId project, RequestContext context) {
 		return this.places.owners(project, context.caller())
-			.flatMap((owner) -> this.lost
-				.find(ContainerEntry.project(project.name(), owner.isEmpty() ? null : owner),
-						new NodeName(project.node()), context)
+			.flatMap((owner) -> this.lost.find(new ProjectName(owner, project.name()).key(), project.home(), context)
 				.stream())
 			.toList();
 	}

@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileVersions;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -19,7 +20,6 @@ import com.deblox.dockermod.features.projectfiles.FolderChange;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import tools.jackson.databind.JsonNode;
 

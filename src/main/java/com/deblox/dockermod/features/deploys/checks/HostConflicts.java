@@ -16,9 +16,9 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.Findings;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -6,10 +6,10 @@ import java.util.TreeSet;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;

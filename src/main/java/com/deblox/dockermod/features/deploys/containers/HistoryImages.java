@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.images.NeededImages;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
  * Keeps the images of the deploys in the history, and removes those that a deploy has

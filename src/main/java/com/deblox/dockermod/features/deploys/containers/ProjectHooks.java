@@ -17,9 +17,9 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import tools.jackson.databind.JsonNode;
@@ -49,7 +49,7 @@ public record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore s
 		RequestContext context = owner.isEmpty() ? RequestContext.ofNode()
 				: new RequestContext(Caller.ofOwner(owner), RequestId.random());
 		ProjectId project = this.places.projectOf(container);
-		NodeName home = new NodeName(project.node());
+		NodeName home = project.home();
 		StoredProject stored = this.store.find(project);
 		boolean hasHooks = stored != null && mayHaveHooks(stored.files());
 		if (!hasHooks && (!owner.isEmpty() || (stored != null && !stored.layout().hasFilesOnHost()))) {

@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.deploys.containers;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,15 +16,16 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
  * Tells from the index where the compose projects of a client are, and asks no daemon.
@@ -70,7 +70,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 
 	/** Returns the other homes at which a project's name has containers or volumes. */
 	public Set<String> otherHomes(ProjectId project) {
-		String name = project.inIndex();
+		String name = project.projectName().key();
 		return Stream
 			.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream().filter(this::isKnown))
 			.map(NodeName::value)
@@ -80,7 +80,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 
 	/** Whether an owner has containers, volumes or networks of a project. */
 	public boolean exists(String name, String owner) {
-		String project = ContainerEntry.project(name, owner);
+		String project = ProjectName.of(owner, name).key();
 		return !this.index.homes(project).isEmpty() || !this.resources.nodesOfVolumes(project).isEmpty()
 				|| !this.resources.nodesOfNetworks(project).isEmpty();
 	}
@@ -92,7 +92,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 
 	/** Returns the homes of the projects with a name, sorted. */
 	public List<String> homes(String name, Caller caller) {
-		String project = ContainerEntry.project(name, caller.ownerOfNew(null));
+		String project = ProjectName.of(caller.ownerOfNew(null), name).key();
 		Set<String> homes = indexed(name, caller).map(this::homeOf).collect(Collectors.toCollection(TreeSet::new));
 		this.resources.nodesOfVolumes(project)
 			.stream()
@@ -189,7 +189,7 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	public Stream<String> owners(ProjectId project, Caller caller) {
 		return Stream.concat(Stream.of(project.owner()),
 				indexed(project.name(), caller).filter((entry) -> homeOf(entry).equals(project.node()))
-					.map((entry) -> Objects.toString(entry.owner(), "")))
+					.map((entry) -> ProjectName.ownerOfLabel(entry.owner())))
 			.distinct();
 	}
 

@@ -29,12 +29,12 @@ import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.core.recreation.Probations;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,11 +20,11 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
  * Finds the services of deployed projects whose replicas could spread, and all run on one
@@ -52,7 +52,7 @@ public record UnspreadServices(DeployHistory history, Nodes nodes, ContainerInde
 
 	private Optional<Problem> find(Deploy last) {
 		ProjectId project = last.project();
-		Map<String, List<ContainerEntry>> services = this.index.byProject(project.inIndex())
+		Map<String, List<ContainerEntry>> services = this.index.byProject(project.projectName().key())
 			.stream()
 			.filter((one) -> one.isRunning() && one.home().value().equals(project.node()) && isFree(one))
 			.collect(Collectors.groupingBy((one) -> one.labels().getOrDefault(Labels.SERVICE, ""), TreeMap::new,
@@ -70,8 +70,8 @@ public record UnspreadServices(DeployHistory history, Nodes nodes, ContainerInde
 			.stream()
 			.map((service) -> service.getKey() + " runs only on " + service.getValue().getFirst().node())
 			.collect(Collectors.joining(", "));
-		return Optional.of(Problem.of(Problem.Kind.NOT_SPREAD, new NodeName(project.node()), project
-			.name() + " on " + project.node(), project.owner(), Instant.ofEpochMilli(last.began()), places
+		return Optional.of(Problem.of(Problem.Kind.NOT_SPREAD, project.home(), project.name() + " on " + project
+			.node(), project.owner(), Instant.ofEpochMilli(last.began()), places
 					+ ": deploy a new version, or run 'dockermod deploy --force-recreate'. To keep the replicas there, add a constraint",
 				""));
 	}

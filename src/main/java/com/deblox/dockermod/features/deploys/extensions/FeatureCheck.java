@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.Findings;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /** What another feature checks in each deploy. It changes nothing. */
 public interface FeatureCheck {

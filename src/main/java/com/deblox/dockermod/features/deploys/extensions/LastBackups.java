@@ -2,7 +2,7 @@ package com.deblox.dockermod.features.deploys.extensions;
 
 import java.util.List;
 
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package com.deblox.dockermod.features.deploys.extensions;
 
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 
 /** What another feature remembers of a project, and gives up when that is purged. */
 @FunctionalInterface

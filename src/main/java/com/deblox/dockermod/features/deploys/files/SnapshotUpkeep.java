@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.snapshots.SnapshotId;

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,10 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /** Finds the projects whose last deploy has failed. It answers from memory. */
 public final class FailedDeploys implements ProblemSource {
@@ -33,8 +32,8 @@ public final class FailedDeploys implements ProblemSource {
 
 	private static Problem describe(Deploy deploy, DeployReport.Failure failure) {
 		ProjectId project = deploy.project();
-		return Problem.of(Problem.Kind.DEPLOY_FAILED, new NodeName(project.node()),
-				project.name() + " on " + project.node(), project.owner(), Instant.ofEpochMilli(deploy.began()),
+		return Problem.of(Problem.Kind.DEPLOY_FAILED, project.home(), project.name() + " on " + project.node(),
+				project.owner(), Instant.ofEpochMilli(deploy.began()),
 				"'dockermod history -p " + project.name() + " " + deploy.number() + "' "
 						+ (project.owner().isEmpty() ? "says" : "tells its owner " + project.owner())
 						+ " why, and which version runs",

@@ -22,10 +22,10 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.DatabaseMounts;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -96,7 +96,7 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 
 	/** Inspects the one-off containers of a project that run. */
 	List<ContainerDetails> findOneOffs(ProjectId project) {
-		return this.index.byProject(project.inIndex())
+		return this.index.byProject(project.projectName().key())
 			.stream()
 			.filter((entry) -> entry.isRunning() && isUp(entry.node())
 					&& Stream.ofNullable(ReplicaTrait.of(entry))

@@ -25,6 +25,7 @@ import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.CopiedFiles;
 import com.deblox.dockermod.core.recreation.CreateRecord;
@@ -33,12 +34,10 @@ import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
+import org.springframework.modulith.NamedInterface;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.modulith.NamedInterface;
 
 /**
  * Sends the request for a one-off container to the nodes that do the work, and takes it

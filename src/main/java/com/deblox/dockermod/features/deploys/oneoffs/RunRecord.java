@@ -5,10 +5,9 @@ import java.util.Locale;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.modulith.NamedInterface;
 
 /**

@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.projectfiles.Findings;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 
 /**

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.StaticProxies;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
@@ -27,7 +28,6 @@ import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**

@@ -7,12 +7,12 @@ import java.util.Set;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

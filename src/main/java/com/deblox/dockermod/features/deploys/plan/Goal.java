@@ -3,9 +3,9 @@ package com.deblox.dockermod.features.deploys.plan;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
  * The state that a request asks for, as compose reads its files. No pull changes it.

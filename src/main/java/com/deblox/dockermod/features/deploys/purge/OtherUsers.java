@@ -11,10 +11,10 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.ImageRemoval;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.helpers.HostVolumes;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 

@@ -24,6 +24,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -35,12 +36,10 @@ import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.logs.KeptLogs;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
-
 import org.springframework.util.function.SingletonSupplier;
 
 /** Asks all daemons and stores for the parts of a project, at its home. */

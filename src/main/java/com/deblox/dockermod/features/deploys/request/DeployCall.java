@@ -5,7 +5,7 @@ import java.util.List;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

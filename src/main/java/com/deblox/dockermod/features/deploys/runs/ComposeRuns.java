@@ -8,7 +8,7 @@ import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

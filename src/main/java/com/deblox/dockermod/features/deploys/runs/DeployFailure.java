@@ -4,7 +4,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /**

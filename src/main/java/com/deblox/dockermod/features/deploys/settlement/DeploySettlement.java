@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.projects.StaticProxies;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -29,7 +30,6 @@ import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -114,7 +114,7 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 		List<String> faults = new ArrayList<>(containers.faults());
 		faults.addAll(reloadProxies(journal, rows, containers, client));
 		if (containers.isComplete() && !hasFiles.get()) {
-			missing.add(new NodeName(deploy.project().node()));
+			missing.add(deploy.project().home());
 		}
 		boolean isOver = containers.isComplete() && missing.isEmpty();
 		missing.forEach((host) -> faults.add(host + ", which does not answer, and whose part follows when it is back"));

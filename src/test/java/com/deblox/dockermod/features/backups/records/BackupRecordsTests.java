@@ -23,12 +23,12 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,9 +1,10 @@
-package com.deblox.dockermod.features.projectfiles;
+package com.deblox.dockermod.core.projects;
 
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
@@ -32,12 +33,19 @@ public record ProjectId(String name, String owner, String node) {
 	}
 
 	public static String ownerOf(Caller caller) {
-		return caller.isAdmin() ? "" : caller.defaultOwner();
+		return ProjectName.ownerOfLabel(caller.ownerOfNew(null));
 	}
 
-	/** Returns its owner and name, as the index of containers writes them. */
-	public String inIndex() {
-		return ContainerEntry.project(this.name, this.owner.isEmpty() ? null : this.owner);
+	public static ProjectId at(ProjectName project, NodeName home) {
+		return new ProjectId(project.name(), project.owner(), home.value());
+	}
+
+	public ProjectName projectName() {
+		return new ProjectName(this.owner, this.name);
+	}
+
+	public NodeName home() {
+		return new NodeName(this.node);
 	}
 
 	public String key() {
