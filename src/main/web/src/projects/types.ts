@@ -66,6 +66,7 @@ export interface Secret {
   changed: string;
   by: string;
   usedBy?: string[];
+  neededBy?: string[];
   outdated?: string[];
 }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -70,6 +71,31 @@ class ModularityTests {
 	void onlyOnePackageOpensPrivateMembers() throws IOException {
 		assertThat(classes(SOURCES).filter((file) -> read(file).contains("etAccessible(")))
 			.containsExactly(Path.of("cluster/hazelcast/PrivateMembers.java"));
+	}
+
+	/**
+	 * A job has no container between its runs, and the label of a home can be outdated.
+	 * The listed classes write that label, pass it on, serve the placement, or want only
+	 * the containers.
+	 */
+	@Test
+	void newCodeAsksTheDirectoryOfProjects() throws IOException {
+		assertThat(usersOutsideTheIndex("Labels\\.HOME")).isSubsetOf("DockerEvent", "ContainerRow", "NetworkRoutes",
+				"NetworkCreate", "HostVolumes", "ComposeUpFilter", "Takeover", "MovePlanner", "TargetBuilder",
+				"ProjectContainers", "OneOffCommand", "ServicePlacement", "StatusCommand", "EventLines", "OwnerLabel",
+				"Locations", "SingleCreate");
+		assertThat(usersOutsideTheIndex("\\bProjectHomes\\b")).isSubsetOf("ProjectDirectory", "HoldScopes", "Placement",
+				"ComposeProjects", "LocalityFilter");
+		assertThat(usersOutsideTheIndex("\\.(byProject|nodesOfVolumes|nodesOfNetworks)\\(")).isSubsetOf(
+				"BackupSubjects", "ClusterTraffic", "DatabaseGuard", "ExpectedData", "MissingReplicas",
+				"ProjectAffinity", "ProjectDirectory", "SpreadStrategy", "StaleProxies", "StatelessHosts",
+				"UnspreadServices");
+	}
+
+	private static Stream<String> usersOutsideTheIndex(String pattern) throws IOException {
+		Predicate<String> uses = Pattern.compile(pattern).asPredicate();
+		return classes(SOURCES).filter((file) -> !file.startsWith("core/index") && uses.test(read(file)))
+			.map(ModularityTests::simpleName);
 	}
 
 	@Test

@@ -62,16 +62,17 @@ public record BackupSubject(String kind, String name, String owner, String from)
 
 	/** Names it as the command lists it, as in {@code ann/shop on host-a}. */
 	public String fullName() {
-		return withOwner() + onHost();
+		return project().key() + onHost();
 	}
 
 	/** Whether a user means it, with as much of its full name as is needed. */
 	public boolean isCalled(String text) {
-		return List.of(this.name, withOwner(), fullName(), this.kind + " " + fullName()).contains(text);
+		return List.of(this.name, project().key(), fullName(), this.kind + " " + fullName()).contains(text);
 	}
 
-	private String withOwner() {
-		return new ProjectName(this.owner, this.name).key();
+	/** Names it as a project, whatever its kind is. */
+	public ProjectName project() {
+		return new ProjectName(this.owner, this.name);
 	}
 
 	private String onHost() {

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.base.labels;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,13 @@ public record ProjectName(String owner, String name) {
 	/** Names an owner in a sentence. */
 	public static String describeOwner(String owner) {
 		return owner.isEmpty() ? "the administrators" : owner;
+	}
+
+	/** Tells a client how to choose one of some owners. */
+	public static String askForOwner(List<String> owners) {
+		return owners.stream()
+			.map((owner) -> "--owner " + writeOwner(owner))
+			.collect(Collectors.joining(" or ", "add ", ""));
 	}
 
 	public boolean isOfAdministrators() {

@@ -55,6 +55,8 @@ public final class ContainerIndex {
 
 	private volatile BiPredicate<@Nullable NodeName, String> isSuperseded = (node, id) -> false;
 
+	private volatile BiPredicate<String, NodeName> hasFailedOver = (project, from) -> false;
+
 	ContainerIndex(ShardedMap<ContainerEntry> map, Clock clock) {
 		this.map = map;
 		this.clock = clock;
@@ -131,6 +133,19 @@ public final class ContainerIndex {
 
 	public boolean isSuperseded(ContainerEntry container) {
 		return isSuperseded(container.node(), container.id());
+	}
+
+	/**
+	 * Sets the test for a compose project with a container that has failed over from a
+	 * host.
+	 * @param hasFailedOver gets the key of the project and the host, and must not block
+	 */
+	public void setFailedOver(BiPredicate<String, NodeName> hasFailedOver) {
+		this.hasFailedOver = hasFailedOver;
+	}
+
+	boolean hasFailedOver(String project, NodeName from) {
+		return this.hasFailedOver.test(project, from);
 	}
 
 	/**

@@ -3,10 +3,14 @@ package com.deblox.dockermod.core.index;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Nodes;
 
 /**
@@ -20,9 +24,70 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 		return isKnown(entry.home()) ? entry.home() : successorOf(entry);
 	}
 
-	/** Whether indexed containers have one home, and so are not separate copies. */
-	public boolean isOneProject(List<ContainerEntry> entries) {
-		return entries.stream().map(this::present).distinct().count() == 1;
+	/**
+	 * Returns the home of a container that a daemon has shown. Its label counts only
+	 * until the index has it, because it is wrong on a cloned or renamed host.
+	 */
+	public NodeName present(NodeName host, ContainerView container) {
+		ContainerEntry entry = this.containers.on(host, container.id());
+		return (entry != null) ? present(entry) : known(container.label(Labels.HOME), host);
+	}
+
+	/** Returns the home of a volume that a daemon has shown, or is about to get. */
+	public NodeName present(NodeName host, VolumeDetails volume) {
+		ResourceEntry entry = this.resources.volume(volume.name(), host);
+		return (entry != null) ? present(entry) : known(volume.label(Labels.HOME), host);
+	}
+
+	/** Returns the home of an indexed volume, which a failover can have left behind. */
+	public NodeName present(ResourceEntry volume) {
+		Set<NodeName> homes = ofData(volume.project());
+		return (homes.size() == 1) ? homes.iterator().next() : known(volume.home().value(), volume.node());
+	}
+
+	private NodeName known(String home, NodeName otherwise) {
+		return (NodeName.isValid(home) && isKnown(new NodeName(home))) ? new NodeName(home) : otherwise;
+	}
+
+	/**
+	 * Finds the homes of a project, sorted: those of its containers and volumes, or else
+	 * those of its networks. There are several if hosts have started it separately.
+	 * @param project its {@linkplain ProjectName#key() key}
+	 */
+	public Set<NodeName> ofProject(String project) {
+		Set<NodeName> homes = ofData(project);
+		if (homes.isEmpty()) {
+			homes.addAll(this.resources.nodesOfNetworks(project));
+		}
+		return homes;
+	}
+
+	/** As {@link #ofProject}, without the networks. */
+	public Set<NodeName> ofData(String project) {
+		Set<NodeName> homes = new TreeSet<>();
+		for (NodeName home : this.containers.homes(project)) {
+			if (isKnown(home)) {
+				homes.add(home);
+			}
+			else {
+				// the node has another name now, or is gone for good
+				this.containers.byProject(project)
+					.stream()
+					.filter((container) -> container.home().equals(home))
+					.map(this::successorOf)
+					.forEach(homes::add);
+			}
+		}
+		boolean hasContainers = !homes.isEmpty();
+		// a failover leaves the volumes behind that only tasks mount, and they still
+		// belong to the project
+		this.resources.nodesOfVolumes(project)
+			.stream()
+			.filter((home) -> !homes.contains(home) && isKnown(home)
+					&& !(hasContainers && this.containers.hasFailedOver(project, home)))
+			.toList()
+			.forEach(homes::add);
+		return homes;
 	}
 
 	/**
@@ -31,7 +96,7 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 	 * first: otherwise the project would seem to exist separately on two hosts. Else it
 	 * is one of their hosts, and one that is a home already if possible.
 	 */
-	public NodeName successorOf(ContainerEntry orphan) {
+	private NodeName successorOf(ContainerEntry orphan) {
 		NodeName heir = of(orphan);
 		if (!heir.equals(orphan.home()) && isKnown(heir)) {
 			return heir;

@@ -38,6 +38,10 @@ public record ResourceEntry(Kind kind, String name, NodeName node, String projec
 				this.project, this.owner, this.storage, this.network, new NodeName(home));
 	}
 
+	public ProjectName projectName() {
+		return (this.owner == null) ? ProjectName.of(null, this.project) : ProjectName.ofKey(this.project);
+	}
+
 	/** The key in the shared map. Entries of one name are adjacent. */
 	String key() {
 		return prefix(this.kind, this.name) + this.node;

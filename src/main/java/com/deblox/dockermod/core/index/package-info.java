@@ -10,7 +10,7 @@
  */
 @ApplicationModule(id = "index",
 		allowedDependencies = { "networks", "recreation", "membership", "replication", "bytes", "docker", "engine",
-				"formats", "labels", "settings", "storage", "tasks" })
+				"formats", "labels", "settings", "storage", "tasks", "client" })
 @NullMarked
 package com.deblox.dockermod.core.index;
 

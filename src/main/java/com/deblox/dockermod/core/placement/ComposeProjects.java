@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.placement;
 
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,17 +40,17 @@ final class ComposeProjects {
 
 	private final Nodes nodes;
 
-	private final ProjectHomes heirs;
+	private final ProjectHomes present;
 
 	private final PlaceClaims claims;
 
 	private final PlacementProperties properties;
 
-	ComposeProjects(ProjectHomes heirs, PlaceClaims claims, PlacementProperties properties) {
-		this.containers = heirs.containers();
-		this.resources = heirs.resources();
-		this.nodes = heirs.nodes();
-		this.heirs = heirs;
+	ComposeProjects(ProjectHomes present, PlaceClaims claims, PlacementProperties properties) {
+		this.containers = present.containers();
+		this.resources = present.resources();
+		this.nodes = present.nodes();
+		this.present = present;
 		this.claims = claims;
 		this.properties = properties;
 	}
@@ -62,7 +61,7 @@ final class ComposeProjects {
 	 * copy a moment ago.
 	 */
 	Set<NodeName> homes(String project) {
-		Set<NodeName> homes = presentHomes(project);
+		Set<NodeName> homes = this.present.ofProject(project);
 		List<NodeName> former = Stream
 			.concat(this.containers.formerHomes(project).stream(),
 					this.resources.formerNodesOfVolumes(project).stream())
@@ -88,35 +87,10 @@ final class ComposeProjects {
 		if (homes.size() < 2) {
 			return null;
 		}
-		Set<NodeName> choices = (order.asked() != null && homes.contains(order.asked())) ? presentHomes(order.project())
-				: homes;
+		Set<NodeName> choices = (order.asked() != null && homes.contains(order.asked()))
+				? this.present.ofProject(order.project()) : homes;
 		List<NodeName> remaining = allowed.stream().filter(homes::contains).toList();
 		return (remaining.size() == 1 && choices.containsAll(remaining)) ? remaining.getFirst() : null;
-	}
-
-	private Set<NodeName> presentHomes(String project) {
-		Set<NodeName> homes = new TreeSet<>();
-		for (NodeName home : this.containers.homes(project)) {
-			if (this.nodes.find(home) != null) {
-				homes.add(home);
-			}
-			else {
-				// the node has another name now, or is gone for good
-				this.containers.byProject(project)
-					.stream()
-					.filter((container) -> container.home().equals(home))
-					.map(this.heirs::successorOf)
-					.forEach(homes::add);
-			}
-		}
-		this.resources.nodesOfVolumes(project)
-			.stream()
-			.filter((home) -> this.nodes.find(home) != null)
-			.forEach(homes::add);
-		if (homes.isEmpty()) {
-			homes.addAll(this.resources.nodesOfNetworks(project));
-		}
-		return homes;
 	}
 
 	/**
@@ -135,7 +109,9 @@ final class ComposeProjects {
 		}
 	}
 
-	/** Clients of this node mean its own copy for as long as other hosts have theirs. */
+	/**
+	 * Clients of this node mean its own copy for as long as other hosts have tpresent.
+	 */
 	private Set<NodeName> homes(String project, @Nullable NodeName asked) {
 		Set<NodeName> homes = homes(project);
 		if (this.nodes.self().equals(asked) && this.containers.ownCopies().contains(project)) {

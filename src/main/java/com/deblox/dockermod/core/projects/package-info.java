@@ -1,10 +1,12 @@
 /**
- * Says what a compose project is, from the labels and specs of its containers: services,
- * one-off commands, init services, dependencies, and shared namespaces. Updates, moves,
- * backups, failovers and deploys ask it, so that they agree.
+ * Says what a compose project is. {@code ProjectDirectory} knows which ones exist, with
+ * their homes and their needs. {@code Project} reads the services, init services,
+ * dependencies and shared namespaces of one from its containers. Updates, moves, backups,
+ * failovers, deploys and prunes ask them, so that they agree.
  */
 @ApplicationModule(id = "projects",
-		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels", "tasks", "web" })
+		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels", "tasks", "web",
+				"membership", "index" })
 @NullMarked
 package com.deblox.dockermod.core.projects;
 

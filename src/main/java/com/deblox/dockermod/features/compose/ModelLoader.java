@@ -70,6 +70,8 @@ public final class ModelLoader {
 
 	private DeployOptions options = DeployOptions.of(Map.of());
 
+	private boolean toleratesMissingSecrets;
+
 	public ModelLoader(ComposeProgram program, Workspace workspace, ProjectId project, ProjectLayout layout,
 			FileHosts hosts, Map<String, Secret> secrets, Caller caller) {
 		this.secrets = secrets;
@@ -79,6 +81,16 @@ public final class ModelLoader {
 		this.layout = layout;
 		this.hosts = hosts;
 		this.caller = caller;
+	}
+
+	/**
+	 * Lets the files of a deployed version load after a secret was removed, so that only
+	 * the services fail that {@linkplain ModelSecrets#checkPresent lack it}. That deploy
+	 * had each required variable, so one that is unset now was a secret.
+	 */
+	public ModelLoader toleratingMissingSecrets() {
+		this.toleratesMissingSecrets = true;
+		return this;
 	}
 
 	/**
@@ -128,6 +140,9 @@ public final class ModelLoader {
 			.embed(this.hosts);
 		model.setVariables(valuesOf(model.neededVariables()));
 		model.secrets().check(model);
+		if (!this.toleratesMissingSecrets) {
+			model.secrets().checkPresent(model.services().keySet());
+		}
 		return found;
 	}
 
@@ -211,9 +226,12 @@ public final class ModelLoader {
 				.putObject("secrets")
 				.put("image", "none")
 				.putObject("environment");
+			Map<String, String> missing = this.toleratesMissingSecrets ? SecretPlaceholder.variables(variables)
+					: Map.of();
 			variables.stream()
 				.filter(VARIABLE.asMatchPredicate())
-				.forEach((name) -> asked.put(name, "${" + name + "?set it in .env}"));
+				.forEach((name) -> asked.put(name,
+						"${" + name + (missing.containsKey(name) ? "-" + missing.get(name) : "?set it in .env") + "}"));
 			json(config(file.toString(), "--format=json")).at("/services/secrets/environment")
 				.forEachEntry((name, value) -> values.put(name, ComposeText.of(value)));
 		}
@@ -248,6 +266,9 @@ public final class ModelLoader {
 				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());
 		Map<String, String> variables = new TreeMap<>(this.options.variables());
 		variables.putAll(SecretPlaceholder.variables(this.secrets.keySet()));
+		if (this.toleratesMissingSecrets) {
+			variables.putAll(SecretPlaceholder.variables(new EnvReferences(this.files).missingVariables(this.layout)));
+		}
 		if (!variables.isEmpty()) {
 			String shell = Files
 				.writeString(this.workspace.root().resolve("shell.env"),

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.compose;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,8 @@ public final class ModelSecrets {
 	/** The values of those that are variables. */
 	private final Map<String, String> values = new TreeMap<>();
 
-	private final Set<String> missing = new TreeSet<>();
+	/** The secrets that each service lacks. */
+	private final Map<String, Set<String>> missing = new TreeMap<>();
 
 	/** A sentence for each place where a value would show. */
 	private final Set<String> visible = new TreeSet<>();
@@ -76,7 +78,7 @@ public final class ModelSecrets {
 	private @Nullable Secret use(String service, String name) {
 		Secret secret = this.usable.get(name);
 		if (secret == null) {
-			this.missing.add(name);
+			this.missing.computeIfAbsent(service, (same) -> new TreeSet<>()).add(name);
 		}
 		else {
 			this.used.computeIfAbsent(service, (same) -> new TreeMap<>()).put(name, secret);
@@ -85,8 +87,8 @@ public final class ModelSecrets {
 	}
 
 	/**
-	 * Notes the variables that the services use, and refuses a secret that is missing, or
-	 * that would be visible.
+	 * Notes the variables that the services use, and refuses a secret that would be
+	 * visible.
 	 */
 	void check(ComposeModel model) {
 		Stream.of("volumes", "networks")
@@ -113,10 +115,18 @@ public final class ModelSecrets {
 		if (!this.visible.isEmpty()) {
 			throw BadRequests.badRequest(SecretPlaceholder.explain(String.join("\n", this.visible)));
 		}
-		if (!this.missing.isEmpty()) {
-			throw BadRequests.badRequest("The cluster has no secret " + String.join(", ", this.missing)
-					+ " for the project " + this.project + ": run 'dockermod secret set -p " + this.project + " "
-					+ this.missing.iterator().next() + "'");
+	}
+
+	/** Refuses some services if one of them lacks a secret. */
+	public void checkPresent(Collection<String> services) {
+		List<String> names = services.stream()
+			.flatMap((service) -> this.missing.getOrDefault(service, Set.of()).stream())
+			.distinct()
+			.sorted()
+			.toList();
+		if (!names.isEmpty()) {
+			throw BadRequests.badRequest("The cluster has no secret " + String.join(", ", names) + " for the project "
+					+ this.project + ": run 'dockermod secret set -p " + this.project + " " + names.getFirst() + "'");
 		}
 	}
 

@@ -68,8 +68,8 @@ class BlobsController {
 	@GetMapping("/cluster/projects/{name}/snapshots/{id}")
 	Map<String, List<Snapshot.Entry>> entries(@PathVariable String name, @PathVariable String id,
 			@RequestParam(required = false) @Nullable String node, HttpServletRequest request) {
-		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
-		this.projects.checkUse(target);
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.DEPLOY,
+				request);
 		return Map.of("entries", this.snapshots.index(snapshotOf(target, id)).entries());
 	}
 
@@ -77,7 +77,8 @@ class BlobsController {
 	Map<String, String> upload(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable String base, @RequestParam(defaultValue = "") String file,
 			HttpServletRequest request) throws IOException {
-		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.DEPLOY,
+				request);
 		Caller caller = target.context().caller();
 		// refuses the clients that may not deploy, and a cluster with an older node
 		this.projects.receiverOfBlobs(target);
@@ -88,7 +89,7 @@ class BlobsController {
 		}
 	}
 
-	private static SnapshotId snapshotOf(Projects.Target target, String id) {
+	private static SnapshotId snapshotOf(ProjectTarget target, String id) {
 		if (!DockerFormat.isId(id)) {
 			throw BadRequests
 				.badRequest(BadRequests.shown(id) + " is no id of a snapshot: take one from .dockermod.json");
@@ -98,7 +99,8 @@ class BlobsController {
 
 	private JsonNode send(String verb, String name, @Nullable String node, HttpServletRequest request)
 			throws IOException {
-		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.DEPLOY,
+				request);
 		Caller caller = target.context().caller();
 		NodeName receiver = this.projects.receiverOfBlobs(target);
 		try (PermitPool.Permit _ = this.uploads.acquire(caller, PATIENCE)) {

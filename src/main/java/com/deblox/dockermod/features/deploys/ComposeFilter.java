@@ -2,10 +2,12 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -24,6 +26,7 @@ import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the requests for the compose projects of this host, and for those whose home is
@@ -102,8 +105,20 @@ public final class ComposeFilter implements EngineFilter {
 			case RESTART, PREVIEW_RESTART -> new DeployCall.Current();
 			default -> new DeployCall.Uploaded();
 		};
-		return new DeployCall(project, source, request.body(), request.path().parameter("turn"),
-				request.path().parameter("author"), request.context());
+		return new DeployCall(project, source, request.body(), request.path().parameter("turn"), authorOf(request),
+				request.context());
+	}
+
+	/**
+	 * A personal token has a verified name, and its user may put no other one beside it.
+	 */
+	private static @Nullable String authorOf(EngineRequest request) {
+		String administrator = request.path().parameter("administrator");
+		if (administrator != null) {
+			return "administrator " + administrator;
+		}
+		return List.of(Caller.TOKEN.name(), Caller.LOCAL.name()).contains(request.caller().name())
+				? request.path().parameter("author") : null;
 	}
 
 	private EngineResponse json(Object body) {

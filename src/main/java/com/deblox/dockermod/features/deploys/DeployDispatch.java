@@ -13,9 +13,8 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Node;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -26,17 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Sends a request for a project to the node that does the work: to its home, or for a
  * deploy to a substitute while the home is unavailable or full.
  */
-record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployTurns turns) {
+record DeployDispatch(Cluster cluster, ProjectDirectory directory, ProjectPlaces places, DeployTurns turns) {
 
 	static final String NO_DEPLOYS = "cannot deploy a project";
 
 	static final String NO_COMPOSE = "cannot run compose";
 
 	private static final Duration SILENCE = Duration.ofMinutes(3);
-
-	boolean isHomeGone(ProjectId project) {
-		return this.nodes.isGone(project.home());
-	}
 
 	EngineResponse awaitTurn(ProjectId project, ProjectChange.Kind kind, Duration patience, RequestContext context) {
 		return this.turns.open(this.cluster.self(), project, kind, patience, context);
@@ -47,19 +42,28 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 				lack);
 	}
 
+	/** This node removes what is left of a project whose home is gone for good. */
+	EngineResponse toRemover(ProjectId project, DockerPath path, RequestContext context, String lack) {
+		return !this.directory.isHomeGone(project) ? toHome(project, path, context, lack) : NodeCalls.send(this.cluster,
+				this.cluster.self(), request(project, path.with("home", project.node()), context), lack);
+	}
+
 	/**
 	 * Sends a verb of the {@link ComposeFilter}.
-	 * @param turn the id of the client's turn, or {@code null}
 	 */
-	EngineResponse send(ProjectId project, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
-			@Nullable String author, byte @Nullable [] body, RequestContext context) {
-		Node home = this.cluster.node(project.node());
-		NodeName runner = (verb == ComposeVerb.DOWN) ? home.name() : this.places.runnerOf(project, context.caller());
+	EngineResponse send(ProjectId project, ComposeVerb verb, Options options, byte @Nullable [] body,
+			RequestContext context) {
+		if (verb == ComposeVerb.DOWN) {
+			return toRemover(project, verb.path(), context, NO_COMPOSE);
+		}
+		NodeName runner = this.places.runnerOf(project, context.caller());
+		String turn = options.turn();
 		DockerPath path = verb.path()
-			.with("to", to)
+			.with("to", options.to())
 			.with("turn", turn)
-			.with("author", author)
-			.with("home", runner.equals(home.name()) ? null : project.node());
+			.with("author", options.author())
+			.with("administrator", options.administrator())
+			.with("home", runner.equals(project.home()) ? null : project.node());
 		try {
 			// only the runner parses the files, so any mention of a label counts
 			String text = (body != null) ? new String(body, StandardCharsets.UTF_8) : "";
@@ -90,6 +94,17 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 	static EngineRequest request(ProjectId project, DockerPath path, RequestContext context) {
 		return EngineRequest.of("POST", path.with("project", project.name()), context, Deadline.whileActive(SILENCE))
 			.withStreaming(StreamOptions.ANSWER);
+	}
+
+	/**
+	 * The parameters of a verb.
+	 *
+	 * @param to the number of the deploy for a rollback
+	 * @param turn the id of the client's turn
+	 * @param author the name that the client gives for its user
+	 * @param administrator who sends it with the rights of the project's owner
+	 */
+	record Options(@Nullable Long to, @Nullable String turn, @Nullable String author, @Nullable String administrator) {
 	}
 
 }

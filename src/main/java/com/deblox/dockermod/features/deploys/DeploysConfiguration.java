@@ -5,9 +5,11 @@ import java.time.Clock;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
+import com.deblox.dockermod.features.deploys.checks.TaskModels;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.LastDeploys;
@@ -33,8 +35,9 @@ import com.deblox.dockermod.features.deploys.rollout.Rollouts;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.server.security.RoleRights;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,20 +45,26 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ ProjectsController.class, BlobsController.class, OneOffController.class, DeploySnapshots.class,
-		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class,
-		ProjectCatalog.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployRequests.class,
-		DeployImages.class, DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class,
-		Rollouts.class, WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class,
-		DeployTurns.class, DeployDispatch.class, DeployPreparation.class, DeploySequence.class, RestoreSequence.class,
-		ServicePlacement.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
-		LostInputs.class, FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class,
-		DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class,
-		ComposeFilter.Services.class })
+		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ProjectTargets.class,
+		ProjectEraser.class, ComposeRuns.class, ProjectCatalog.class, ProjectHooks.class, LocalProjects.class,
+		DraftChecker.class, TaskModels.class, DeployRequests.class, DeployImages.class, DeployPlanner.class,
+		CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class, WholeDeploys.class,
+		DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class, DeployDispatch.class,
+		DeployPreparation.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
+		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class,
+		FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class,
+		NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean
 	DeployHistory deployHistory(DurableMaps maps, Clock clock) {
 		return new DeployHistory(maps.open("compose-deploys", Deploy.class), clock);
+	}
+
+	@Bean
+	StoredProjects storedProjects(ProjectStore store, DeployHistory history, SecretStore secrets,
+			ObjectProvider<TaskModels> reader) {
+		return new DeployedProjects(store, history, secrets, reader::getObject);
 	}
 
 	@Bean

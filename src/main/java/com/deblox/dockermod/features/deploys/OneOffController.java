@@ -47,7 +47,7 @@ class OneOffController {
 	void run(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(defaultValue = "false") boolean preview, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.USE, request);
 		ProjectId project = this.projects.find(target);
 		JsonNode body = JsonBodies.read(request.getInputStream(), target.context().caller());
 		OneOffCommand command = OneOffCommand.of(body);
@@ -60,13 +60,15 @@ class OneOffController {
 		}
 		ObservedRequests.markExec(request, (replica != null) ? replica.id() : name + "-" + command.service(),
 				command.command());
-		StreamedResponse.sendEndless(request, response, this.oneOffs.open(project, command, replica, target.context()));
+		StreamedResponse.sendEndless(request, response,
+				this.oneOffs.open(project, command, replica, target.client(), target.context()));
 	}
 
 	@GetMapping("/cluster/projects/{name}/runs")
 	void runs(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		ProjectId project = this.projects.find(ProjectsController.target(this.projects, name, node, request));
+		ProjectId project = this.projects
+			.find(ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.USE, request));
 		ProjectsController.write(Projects.uncached(this.cluster.self(),
 				Map.of("runs", this.oneOffs.list(project), "schedules", this.schedules.of(project))), response);
 	}

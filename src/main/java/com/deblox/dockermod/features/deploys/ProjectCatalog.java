@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +17,9 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -35,7 +36,7 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells other features where a project is, and which files it has. It checks no role, so
+ * Gives other features the files and the last deploy of a project. It checks no role, so
  * only administrators may reach it.
  */
 public final class ProjectCatalog {
@@ -48,6 +49,8 @@ public final class ProjectCatalog {
 
 	private final ProjectPlaces places;
 
+	private final ProjectDirectory directory;
+
 	private final ProjectFiles files;
 
 	private final ProjectStore store;
@@ -55,11 +58,12 @@ public final class ProjectCatalog {
 	private final DeployHistory history;
 
 	ProjectCatalog(NodeName self, Projects projects, ProjectContainers containers, ProjectPlaces places,
-			ProjectFiles files, ProjectStore store, DeployHistory history) {
+			ProjectDirectory directory, ProjectFiles files, ProjectStore store, DeployHistory history) {
 		this.self = self;
 		this.projects = projects;
 		this.containers = containers;
 		this.places = places;
+		this.directory = directory;
 		this.files = files;
 		this.store = store;
 		this.history = history;
@@ -72,7 +76,7 @@ public final class ProjectCatalog {
 	 * @param owner the owner of its containers, or an empty string
 	 */
 	public @Nullable SavedProject filesOf(String name, String owner) {
-		ProjectId project = new ProjectId(name, owner, this.places.homeOfPart(name, this.self));
+		ProjectId project = this.directory.partOn(this.self, new ProjectName(owner, name));
 		if (!owner.isEmpty()) {
 			StoredProject stored = find(project, Set.of());
 			return (stored != null) ? asDeployed(saved(stored), stored.project()) : null;
@@ -127,7 +131,7 @@ public final class ProjectCatalog {
 			.anyMatch((had) -> had.hash().equals(container.label(Labels.CONFIG_HASH)));
 	}
 
-	/** Returns the homes of an owner's project with containers, volumes or networks. */
+	/** Returns the homes at which a deploy for an owner would find a project. */
 	public List<String> homesOf(String name, String owner) {
 		return this.places.homes(name, ProjectStarts.asOwner(owner, RequestContext.ofNode()).caller());
 	}
@@ -221,7 +225,7 @@ public final class ProjectCatalog {
 	}
 
 	private Stream<Deploy> lastDeploy(String name, String owner, NodeName host) {
-		return this.history.of(new ProjectId(name, owner, this.places.homeOfPart(name, host))).stream().limit(1);
+		return this.history.of(this.directory.partOn(host, new ProjectName(owner, name))).stream().limit(1);
 	}
 
 	/**
@@ -234,19 +238,6 @@ public final class ProjectCatalog {
 			.map(Deploy::project)
 			.distinct()
 			.collect(Collectors.toMap(Function.identity(), this.history::schedules));
-	}
-
-	/** Returns the projects that have jobs, and no service that keeps running. */
-	public List<ProjectId> withOnlyJobs() {
-		return schedules().entrySet()
-			.stream()
-			.filter((project) -> project.getValue().values().stream().anyMatch(Schedule::standalone))
-			.map(Map.Entry::getKey)
-			.toList();
-	}
-
-	public boolean hasOnlyJobs(String name, String owner, NodeName home) {
-		return withOnlyJobs().contains(new ProjectId(name, owner, home.value()));
 	}
 
 	/**
@@ -275,39 +266,9 @@ public final class ProjectCatalog {
 			.rowsOf(this.containers.list(project, ProjectStarts.asOwner(project.owner(), RequestContext.ofNode())));
 	}
 
-	/** Returns the other homes at which a project's name has containers or volumes. */
-	public Set<String> otherHomes(ProjectId project) {
-		return this.places.otherHomes(project);
-	}
-
 	/** Makes this host the home of a project's stored files and of its history. */
 	public void moveHere(ProjectId project) {
 		this.projects.moved(project, this.self);
-	}
-
-	/**
-	 * Deletes the stored files and the history of an owner's projects with a name.
-	 */
-	public void forget(String name, String owner) {
-		RequestContext context = ProjectStarts.asOwner(owner, RequestContext.ofNode());
-		remembered(name, owner).forEach((project) -> this.projects.deleteFiles(project, context));
-	}
-
-	/**
-	 * Returns an owner's projects with a name that have stored files, or only failed
-	 * deploys.
-	 */
-	private List<ProjectId> remembered(String name, String owner) {
-		Predicate<ProjectId> isNamed = (project) -> project.name().equals(name) && project.owner().equals(owner);
-		return Stream
-			.concat(this.store.of(owner).stream().map(StoredProject::project).filter(isNamed),
-					this.history.withFailed()
-						.filter((deploy) -> deploy.failure() != null)
-						.map(Deploy::project)
-						.filter(isNamed)
-						.filter((project) -> this.history.of(project).isEmpty()))
-			.distinct()
-			.toList();
 	}
 
 	/** The image of a service without a container. */

@@ -42,11 +42,12 @@ class ProjectsController {
 	}
 
 	@GetMapping("/cluster/projects")
-	Map<String, List<?>> list(@RequestParam(defaultValue = "false") boolean all, HttpServletRequest request) {
+	ProjectList.Answer list(@RequestParam(defaultValue = "false") boolean all,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
-		List<Projects.Listed> own = this.projects.list(all, this.backups, context);
-		return (all && context.caller().isAdmin()) ? Map.of("projects", own, "ofUsers", this.backups.ofUsers())
-				: Map.of("projects", own);
+		ProjectTargets targets = this.projects.targets();
+		targets.rights().checkUse(context, Projects.USE);
+		return new ProjectList(targets.directory(), targets.places()).of(all, owner, this.backups, context.caller());
 	}
 
 	@GetMapping("/cluster/projects/{name}/files")
@@ -54,20 +55,21 @@ class ProjectsController {
 			@RequestParam(defaultValue = "") List<String> file, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		ObservedRequests.audit(request, null);
-		write(this.projects.open(target(name, node, request), file), response);
+		write(this.projects.open(target(name, node, ProjectTarget.Purpose.DEPLOY, request), file), response);
 	}
 
 	@DeleteMapping("/cluster/projects/{name}/files")
 	void deleteFiles(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) {
-		this.projects.deleteFiles(target(name, node, request));
+		this.projects.deleteFiles(target(name, node, ProjectTarget.Purpose.DEPLOY, request));
 		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
 	}
 
 	@PostMapping("/cluster/projects/{name}/check")
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		preview(name, node, ComposeVerb.PREVIEW_APPLY, null, request, response);
+		preview(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PREVIEW_APPLY, null, request,
+				response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/up")
@@ -75,7 +77,8 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.APPLY, null, turn, author, request, response);
+		follow(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.APPLY, null, turn, author,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/turn")
@@ -83,8 +86,9 @@ class ProjectsController {
 			@RequestParam(defaultValue = "0") int wait, @RequestParam(defaultValue = "false") boolean rollback,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		ObservedRequests.onlyReads(request);
-		StreamedResponse.sendEndless(request, response, this.projects.awaitTurn(target(name, node, request),
-				rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)));
+		StreamedResponse.sendEndless(request, response,
+				this.projects.awaitTurn(target(name, node, ProjectTarget.Purpose.DEPLOY, request),
+						rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)));
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy")
@@ -92,13 +96,15 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.DEPLOY, null, turn, author, request, response);
+		follow(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.DEPLOY, null, turn, author,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
 	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		preview(name, node, ComposeVerb.PREVIEW_DEPLOY, null, request, response);
+		preview(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PREVIEW_DEPLOY, null, request,
+				response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback")
@@ -106,14 +112,16 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, @RequestParam(required = false) @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.ROLLBACK, to, turn, author, request, response);
+		follow(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.ROLLBACK, to, turn, author,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback/preview")
 	void previewRollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
-		preview(name, node, ComposeVerb.PREVIEW_ROLLBACK, to, request, response);
+		preview(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_ROLLBACK, to, request,
+				response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/restart")
@@ -121,13 +129,15 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.RESTART, null, turn, author, request, response);
+		follow(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.RESTART, null, turn, author,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/restart/preview")
 	void previewRestart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		preview(name, node, ComposeVerb.PREVIEW_RESTART, null, request, response);
+		preview(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_RESTART, null, request,
+				response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/deploys")
@@ -138,20 +148,22 @@ class ProjectsController {
 		if (files != null || logs != null) {
 			ObservedRequests.audit(request, null);
 		}
-		return Map.of("deploys", this.projects.deploys(target(name, node, request), all, files, logs));
+		return Map.of("deploys",
+				this.projects.deploys(target(name, node, ProjectTarget.Purpose.USE, request), all, files, logs));
 	}
 
 	@PostMapping("/cluster/projects/{name}/down")
 	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.DOWN, null, null, null, request, response);
+		follow(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.DOWN, null, null, null, request,
+				response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/down/preview")
 	void previewDown(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.previewDown(target(name, node, request)), response);
+		write(this.projects.previewDown(target(name, node, ProjectTarget.Purpose.CHANGE, request)), response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/purge")
@@ -159,8 +171,9 @@ class ProjectsController {
 			@RequestParam(defaultValue = "false") boolean volumes,
 			@RequestParam(required = false) @Nullable String digest, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response, this.projects.purge(target(name, node, request), ComposeVerb.PURGE,
-				new PurgeSequence.Request(volumes, digest)));
+		StreamedResponse.send(request, response,
+				this.projects.purge(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PURGE,
+						new PurgeSequence.Request(volumes, digest)));
 	}
 
 	@PostMapping("/cluster/projects/{name}/purge/preview")
@@ -168,36 +181,39 @@ class ProjectsController {
 			@RequestParam(defaultValue = "false") boolean volumes, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.purge(target(name, node, request), ComposeVerb.PREVIEW_PURGE,
+		write(this.projects.purge(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_PURGE,
 				new PurgeSequence.Request(volumes, null)), response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), ComposeVerb.PROGRESS, null, null, null, request, response);
+		follow(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PROGRESS, null, null, null,
+				request, response);
 	}
 
-	private void preview(String name, @Nullable String node, ComposeVerb verb, @Nullable Long to,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
+	private void preview(ProjectTarget target, ComposeVerb verb, @Nullable Long to, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), verb, to, null, null, request.getInputStream()),
-				response);
+		write(this.projects.send(target, verb, to, null, null, request.getInputStream()), response);
 	}
 
-	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
+	private void follow(ProjectTarget target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			@Nullable String author, HttpServletRequest request, HttpServletResponse response)
 			throws IOException, ServletException {
 		StreamedResponse.send(request, response,
 				this.projects.send(target, verb, to, turn, author, request.getInputStream()));
 	}
 
-	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
-		return target(this.projects, name, node, request);
+	private ProjectTarget target(String name, @Nullable String node, ProjectTarget.Purpose purpose,
+			HttpServletRequest request) {
+		return target(this.projects, name, node, purpose, request);
 	}
 
-	static Projects.Target target(Projects projects, String name, @Nullable String node, HttpServletRequest request) {
-		Projects.Target target = projects.target(name, node, ObservedRequests.context(request));
+	static ProjectTarget target(Projects projects, String name, @Nullable String node, ProjectTarget.Purpose purpose,
+			HttpServletRequest request) {
+		ProjectTarget target = projects.targets()
+			.of(name, request.getParameter("owner"), node, purpose, ObservedRequests.context(request));
 		// name only the project in the audit log, because compose's own requests name the
 		// containers
 		String owner = ProjectId.ownerOf(target.context().caller());

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -23,7 +22,6 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ImageRemoval;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
-import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.purge.PurgePlan;
 import com.deblox.dockermod.features.deploys.purge.PurgePlan.Kind;
@@ -33,10 +31,6 @@ import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
-import com.deblox.dockermod.features.logs.KeptLogs;
-import com.deblox.dockermod.features.projectfiles.ProjectStore;
-import com.deblox.dockermod.features.projectfiles.StoredProject;
-import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +39,7 @@ import org.jspecify.annotations.Nullable;
  * may have deployed the project again.
  */
 record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces places, DeployHolds holds,
-		ComposeRuns runs, DataHosts hosts, HistoryImages images, ProjectStore store, SecretStore secrets, KeptLogs logs,
-		List<ProjectRecords> ofFeatures) {
+		ComposeRuns runs, DataHosts hosts, HistoryImages images, ProjectEraser eraser) {
 
 	PurgePlan.Preview preview(ProjectId project, Request request, RequestContext context) {
 		this.projects.previewDown(project, context);
@@ -136,25 +129,10 @@ record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces
 
 	private void forget(PurgePlan plan, Caller caller) {
 		if (plan.isLast()) {
-			for (String owner : plan.owners()) {
-				this.logs.delete(owner, plan.project().name(), this.places::isUp)
-					.stream()
-					.findFirst()
-					.ifPresent((error) -> {
-						throw new DeployFailure(error.node() + " cannot delete the logs: " + error.errorMessage());
-					});
-			}
-			this.ofFeatures.forEach((records) -> records.purge(plan.project()));
+			this.eraser.forget(plan.project().projectName(), plan.owners(), plan.records(), caller);
 		}
-		for (ProjectId project : plan.records()) {
-			this.images.forget(project);
-			StoredProject stored = this.store.find(project);
-			if (stored != null) {
-				this.store.put(project, stored.layout(), Map.of(), caller);
-			}
-		}
-		if (plan.isLast()) {
-			this.secrets.removeAll(plan.project().owner(), plan.project().name());
+		else {
+			plan.records().forEach((home) -> this.eraser.forgetDeploys(home, caller));
 		}
 	}
 

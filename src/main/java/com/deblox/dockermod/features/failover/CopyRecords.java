@@ -159,6 +159,14 @@ final class CopyRecords {
 		return copy != null && !isCurrent(copy);
 	}
 
+	/** Whether a container of a compose project has failed over from a host. */
+	boolean hasFailedOver(String project, NodeName from) {
+		return all().stream()
+			.filter((copy) -> copy.summary().project().equals(project))
+			.flatMap((copy) -> copy.relocations().stream())
+			.anyMatch((relocation) -> !relocation.planned() && relocation.from().equals(from.value()));
+	}
+
 	/**
 	 * Whether a record of this host is newer than its disk, as after a restore from a
 	 * snapshot.

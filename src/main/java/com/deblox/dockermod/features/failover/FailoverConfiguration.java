@@ -56,6 +56,7 @@ class FailoverConfiguration {
 	Leftovers leftovers(DurableMaps maps, CopyRecords copies, ContainerIndex index, ResourceIndex resources) {
 		Leftovers leftovers = new Leftovers(maps.open("leftovers", Leftover.class), copies, index, resources);
 		index.setSuperseded((node, id) -> copies.isSuperseded(node, id) || leftovers.isSuperseded(node, id));
+		index.setFailedOver(copies::hasFailedOver);
 		return leftovers;
 	}
 

@@ -22,8 +22,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
-import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -53,13 +52,10 @@ public final class Evacuation {
 
 	private final DataHosts hosts;
 
-	private final ContainerIndex index;
+	private final ProjectDirectory projects;
 
-	private final ProjectCatalog catalog;
-
-	Evacuation(Moves moves, DataHosts hosts, ContainerIndex index, ProjectCatalog catalog) {
-		this.catalog = catalog;
-		this.index = index;
+	Evacuation(Moves moves, DataHosts hosts, ProjectDirectory projects) {
+		this.projects = projects;
 		this.moves = moves;
 		this.hosts = hosts;
 	}
@@ -140,20 +136,22 @@ public final class Evacuation {
 			.filter((volume) -> !HostVolumes.isShared(volume) && !HostVolumes.isOfMove(volume)
 					&& !DockerFormat.isId(volume.name()) && !used.contains(volume.name()))
 			.map((volume) -> order(volume, MoveOrder.VOLUME, host.name()));
-		Stream<MoveOrder> ofJobs = this.catalog.withOnlyJobs()
+		// the daemon does not show a project between the runs of its jobs
+		Stream<MoveOrder> ofRecords = this.projects.all()
 			.stream()
-			.filter((project) -> project.node().equals(host.name().value()))
-			.map((project) -> project(project.name(), project.owner(), host.name()));
+			.filter((entry) -> entry.id().home().equals(host.name()) && entry.isActive() && !entry.expectsContainers())
+			.map((entry) -> project(entry.id().name(), entry.id().owner(), host.name()));
 		return Stream.concat(ofParts,
-				Stream.of(ofContainers, ofVolumes, ofJobs)
+				Stream.of(ofContainers, ofVolumes, ofRecords)
 					.flatMap(Function.identity())
 					.distinct()
 					.sorted(Comparator.comparing((order) -> !order.kind().equals(MoveOrder.PROJECT))));
 	}
 
 	private boolean hasOtherHosts(ContainerSummary row, NodeName node) {
-		return row.hasLabel(Labels.PROJECT) && this.index.byProject(MoveSelection.projectOf(row))
+		return row.hasLabel(Labels.PROJECT) && this.projects.find(MoveSelection.projectOf(row))
 			.stream()
+			.flatMap((project) -> project.containers().stream())
 			.anyMatch((entry) -> !entry.node().equals(node));
 	}
 

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.moves;
 
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,8 +55,7 @@ public final class MoveFilter implements EngineFilter {
 
 	@Override
 	public boolean concerns(Operation operation) {
-		return OWN.equals(operation.name()) || VolumePrune.OPERATION.equals(operation.name())
-				|| CHANGES.contains(operation.name());
+		return OWN.equals(operation.name()) || CHANGES.contains(operation.name());
 	}
 
 	@Override
@@ -67,9 +65,6 @@ public final class MoveFilter implements EngineFilter {
 			return (journal == null) ? next.execute(request) : refuse(journal, request.caller());
 		}
 		try {
-			if (VolumePrune.OPERATION.equals(request.operation().name())) {
-				return new VolumePrune(this.self, request, next).run(Instant.now());
-			}
 			this.rights.checkAdministration(request.context(), Moves.USE);
 			return answer(request, this.services.get());
 		}

@@ -23,12 +23,13 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.projects.Deploys;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.recreation.TakenNames;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -39,17 +40,16 @@ import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.helpers.RemapCheck;
-
 import org.springframework.util.unit.DataSize;
 
 /**
  * Checks and plans a move from this host, without changing anything.
  *
- * @param index shows the parts of a project on other hosts
+ * @param directory shows the parts of a project on other hosts
  * @param isShared whether all hosts share a folder
  */
-record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectCatalog files,
-		Deploys deploys, SiteRoutes routes, Predicate<String> isShared) {
+record MovePlanner(DataHosts hosts, Placement placement, ProjectDirectory directory, Projects projects,
+		ProjectCatalog files, Deploys deploys, SiteRoutes routes, Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;
 
@@ -60,7 +60,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 	 */
 	MovePlan plan(MoveOrder order, Caller caller, RequestContext context, Consumer<MoveSelection> whenSelected) {
 		DataHost source = this.hosts.self(context);
-		MoveSelection selection = MoveSelection.of(source, order).checkFound(source, this.files);
+		MoveSelection selection = MoveSelection.of(source, order).checkFound(source, this.directory);
 		whenSelected.accept(selection);
 		selection.checkMovable();
 		selection.containers().forEach((container) -> checkNetworks(container, source));
@@ -125,7 +125,8 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 
 	private List<String> findMissing(MoveSelection selection, FolderSelector folders, DataHost source) {
 		List<String> missing = new ArrayList<>(folders.missing());
-		if (selection.isProject() && selection.containers().isEmpty() && !selection.hasOnlyJobs(source, this.files)) {
+		if (selection.isProject() && selection.containers().isEmpty()
+				&& selection.expectsContainers(source, this.directory)) {
 			missing.add(MoveSelection.withoutContainers(selection.order().name()));
 		}
 		return missing;
@@ -137,22 +138,24 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 	 * name it.
 	 */
 	private String keptHome(MoveSelection selection, DataHost source) {
-		String home = Stream
-			.concat(selection.containers().stream().map((container) -> homeOf(container, source)),
-					selection.volumes().stream().map((volume) -> volume.label(Labels.HOME)))
-			.filter((label) -> NodeName.isValid(label) && this.hosts.nodes().find(new NodeName(label)) != null)
+		NodeName home = Stream
+			.concat(selection.containers().stream().map((container) -> this.directory.homeOf(source.name(), container)),
+					selection.volumes()
+						.stream()
+						.map((volume) -> this.directory.homeOf(source.name(), volume))
+						.filter((other) -> !other.equals(source.name())))
 			.findFirst()
-			.orElse(source.name().value());
-		Set<String> projects = Stream
+			.orElse(source.name());
+		Set<ProjectName> projects = Stream
 			.<DockerObject>concat(selection.containers().stream(), selection.volumes().stream())
 			.filter((object) -> object.hasLabel(Labels.PROJECT))
 			.map(MoveSelection::projectOf)
 			.collect(Collectors.toSet());
-		boolean spans = !projects.isEmpty() && (selection.isPart() || !home.equals(source.name().value())
+		boolean spans = !projects.isEmpty() && (selection.isPart() || !home.equals(source.name())
 				|| projects.stream()
-					.flatMap((project) -> this.index.byProject(project).stream())
-					.anyMatch((entry) -> !entry.node().equals(source.name()) && entry.home().value().equals(home)));
-		return spans ? home : "";
+					.flatMap((project) -> this.directory.get(ProjectId.at(project, home)).containers().stream())
+					.anyMatch((entry) -> !entry.node().equals(source.name())));
+		return spans ? home.value() : "";
 	}
 
 	/** Checks what {@link TrialCreate} cannot, because it leaves out the mounts. */
@@ -170,15 +173,6 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		return selection.isPart() && selection.containers().size() == 1 && journal.trees().isEmpty()
 				&& selection.containers().getFirst().isWell()
 				&& this.deploys.startsFirst(selection.containers().getFirst());
-	}
-
-	/**
-	 * Returns the home of a container from the index, if possible, because the label is
-	 * wrong on a cloned or renamed host.
-	 */
-	private String homeOf(ContainerDetails container, DataHost source) {
-		ContainerEntry entry = this.index.on(source.name(), container.id());
-		return (entry != null) ? entry.home().value() : container.label(Labels.HOME);
 	}
 
 	private static void checkNetworks(ContainerDetails container, DataHost source) {

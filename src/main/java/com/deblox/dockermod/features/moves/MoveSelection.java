@@ -26,8 +26,9 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.Sharing;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostPaths;
@@ -89,17 +90,18 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		return selection;
 	}
 
-	/** Refuses an empty selection, unless it is a project that has only jobs. */
-	public MoveSelection checkFound(DataHost source, ProjectCatalog catalog) {
-		if (this.containers.isEmpty() && this.volumes.isEmpty() && !hasOnlyJobs(source, catalog)) {
+	/** Refuses an empty selection, unless it is a project that needs no container. */
+	public MoveSelection checkFound(DataHost source, ProjectDirectory projects) {
+		if (this.containers.isEmpty() && this.volumes.isEmpty() && expectsContainers(source, projects)) {
 			throw new EngineException(ErrorCode.NOT_FOUND, source.name(),
 					source.name() + " has no " + this.order.kind() + " " + this.order.name());
 		}
 		return this;
 	}
 
-	boolean hasOnlyJobs(DataHost source, ProjectCatalog catalog) {
-		return isProject() && catalog.hasOnlyJobs(this.order.name(), owner(), source.name());
+	boolean expectsContainers(DataHost source, ProjectDirectory projects) {
+		return !isProject() || projects.get(ProjectId.at(new ProjectName(owner(), this.order.name()), source.name()))
+			.expectsContainers();
 	}
 
 	private boolean isNamed(DockerObject object, String kind) {
@@ -147,12 +149,11 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	}
 
 	private static boolean isOfSameProject(DockerObject one, DockerObject other) {
-		return !projectOf(one).isEmpty() && projectOf(one).equals(projectOf(other));
+		return !projectOf(one).name().isEmpty() && projectOf(one).equals(projectOf(other));
 	}
 
-	/** Returns the project of an object as the index names it, or an empty string. */
-	static String projectOf(DockerObject object) {
-		return new ProjectName(DataHost.owner(object), object.label(Labels.PROJECT)).key();
+	static ProjectName projectOf(DockerObject object) {
+		return new ProjectName(DataHost.owner(object), object.label(Labels.PROJECT));
 	}
 
 	/**

@@ -2,16 +2,15 @@ package com.deblox.dockermod.features.moves;
 
 import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Deploys;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.server.security.RoleRights;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,9 +28,10 @@ class MovesConfiguration {
 	}
 
 	@Bean
-	MovePlanner movePlanner(DataHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
-			Projects projects, ProjectCatalog files, Deploys deploys, SiteRoutes routes) {
-		return new MovePlanner(hosts, placement, index, projects, files, deploys, routes, properties::isShared);
+	MovePlanner movePlanner(DataHosts hosts, Placement placement, ProjectDirectory directory,
+			PlacementProperties properties, Projects projects, ProjectCatalog files, Deploys deploys,
+			SiteRoutes routes) {
+		return new MovePlanner(hosts, placement, directory, projects, files, deploys, routes, properties::isShared);
 	}
 
 	@Bean

@@ -8,55 +8,52 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
-import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.helpers.DataHost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The containers and the volumes that match the name of a project. Only owner and name
- * together identify a project, because any user can put any project's label on a
- * container or a volume.
+ * What matches the name of a project. Only owner and name together identify a project,
+ * because any user can put any project's label on a container or a volume.
  *
- * @param containers the containers with the label of the project
- * @param volumes the volumes with this label
+ * @param projects the projects of that name
  * @param namesakes the containers whose own name is that name
- * @param withJobs the projects of that name that have only jobs
+ * @param node the only node of interest, or {@code null} for all
  */
-record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes, List<ContainerEntry> namesakes,
-		List<ProjectId> withJobs) {
+record NameMatches(List<ProjectEntry> projects, List<ContainerEntry> namesakes, @Nullable NodeName node) {
 
-	/**
-	 * Looks up the name of an order.
-	 * @param node the only node of interest, or {@code null} for all
-	 */
-	static NameMatches of(MoveOrder order, @Nullable NodeName node, ContainerIndex containers, ResourceIndex resources,
-			List<ProjectId> withJobs) {
-		String name = order.name();
-		return new NameMatches(
-				containers.all()
-					.stream()
-					.filter((entry) -> name.equals(entry.labels().get(Labels.PROJECT)) && isOn(entry.node(), node))
-					.toList(),
-				resources.volumes()
-					.stream()
-					.filter((volume) -> volume.project().equals(ProjectName.of(volume.owner(), name).key())
-							&& isOn(volume.node(), node))
-					.toList(),
-				order.kind().equals(MoveOrder.PROJECT) ? List.of()
-						: containers.byName(name).stream().filter((entry) -> isOn(entry.node(), node)).toList(),
-				withJobs.stream()
-					.filter((project) -> project.name().equals(name) && isOn(project.home(), node))
-					.toList());
+	List<ContainerEntry> containers() {
+		return this.projects.stream()
+			.flatMap((project) -> project.containers().stream())
+			.filter((entry) -> isOn(entry.node()))
+			.toList();
 	}
 
-	private static boolean isOn(NodeName node, @Nullable NodeName wanted) {
-		return wanted == null || wanted.equals(node);
+	private List<ResourceEntry> volumes() {
+		return this.projects.stream()
+			.flatMap((project) -> project.volumes().stream())
+			.filter((entry) -> isOn(entry.node()))
+			.toList();
+	}
+
+	/** Returns the projects that are at their homes, whatever the daemons show. */
+	List<ProjectId> withoutContainers() {
+		return this.projects.stream()
+			.filter((project) -> project.isActive() && !project.expectsContainers() && isOn(project.id().home()))
+			.map(ProjectEntry::id)
+			.toList();
+	}
+
+	List<ContainerEntry> namesakesOnNode() {
+		return this.namesakes.stream().filter((entry) -> isOn(entry.node())).toList();
+	}
+
+	private boolean isOn(NodeName host) {
+		return this.node == null || this.node.equals(host);
 	}
 
 	/**
@@ -75,47 +72,51 @@ record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes,
 	}
 
 	private Set<String> owners() {
+		List<ContainerEntry> containers = containers();
 		// Do not count the administrators as owners if the project's containers mount
 		// their volume, because they can run a project for a user.
-		boolean isLent = this.volumes.stream()
+		boolean isLent = volumes().stream()
 			.filter((volume) -> volume.owner() == null)
-			.anyMatch((volume) -> this.containers.stream()
+			.anyMatch((volume) -> containers.stream()
 				.anyMatch((entry) -> entry.files() != null && entry.files().contains(volume.name())));
 		Set<String> owners = Stream
-			.concat(this.containers.stream().map((entry) -> ProjectName.ownerOfLabel(entry.owner())),
-					this.volumes.stream()
-						.map((volume) -> ProjectName.ownerOfLabel(volume.owner()))
+			.concat(containers.stream().map((entry) -> entry.projectName().owner()),
+					volumes().stream()
+						.map((volume) -> volume.projectName().owner())
 						.filter((owner) -> !(isLent && owner.isEmpty())))
 			.collect(Collectors.toCollection(TreeSet::new));
-		this.withJobs.forEach((project) -> owners.add(project.owner()));
+		withoutContainers().forEach((project) -> owners.add(project.owner()));
 		if (!owners.isEmpty()) {
-			this.namesakes.forEach((entry) -> owners.add(ProjectName.ownerOfLabel(entry.owner())));
+			namesakesOnNode().forEach((entry) -> owners.add(entry.projectName().owner()));
 		}
 		return owners;
 	}
 
 	/** Keeps what belongs to an owner, or everything for {@code null}. */
 	NameMatches only(@Nullable String owner) {
-		return (owner == null) ? this : new NameMatches(
-				this.containers.stream()
-					.filter((entry) -> owner.equals(ProjectName.ownerOfLabel(entry.owner())))
-					.toList(),
-				this.volumes.stream()
-					.filter((volume) -> owner.equals(ProjectName.ownerOfLabel(volume.owner())))
-					.toList(),
-				this.namesakes.stream()
-					.filter((entry) -> owner.equals(ProjectName.ownerOfLabel(entry.owner())))
-					.toList(),
-				this.withJobs.stream().filter((project) -> owner.equals(project.owner())).toList());
+		return (owner == null) ? this
+				: new NameMatches(
+						this.projects.stream().filter((project) -> owner.equals(project.id().owner())).toList(),
+						this.namesakes.stream().filter((entry) -> owner.equals(entry.projectName().owner())).toList(),
+						this.node);
 	}
 
-	/** Returns the nodes with containers, volumes or jobs of the project, sorted. */
+	/** Returns the nodes with a part of the project, sorted. */
 	Set<NodeName> nodes() {
 		return Stream
-			.of(this.containers.stream().map(ContainerEntry::node), this.volumes.stream().map(ResourceEntry::node),
-					this.withJobs.stream().map((project) -> project.home()))
+			.of(containers().stream().map(ContainerEntry::node), volumes().stream().map(ResourceEntry::node),
+					withoutContainers().stream().map(ProjectId::home))
 			.flatMap(Function.identity())
 			.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	/** Returns the homes of the containers. Several of them are separate projects. */
+	List<NodeName> homes() {
+		return this.projects.stream()
+			.filter((project) -> !project.containers().isEmpty())
+			.map((project) -> project.id().home())
+			.distinct()
+			.toList();
 	}
 
 }

@@ -18,12 +18,12 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +33,8 @@ import tools.jackson.databind.JsonNode;
  * Finds the node that has the project, the container or the volume that a client wants to
  * move or to back up.
  */
-public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources, ProjectHomes homes,
-		ProjectCatalog catalog) {
+public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources,
+		ProjectDirectory projects) {
 
 	private static final Duration TIME = Duration.ofSeconds(30);
 
@@ -50,16 +50,16 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 		NameMatches matches = match(sent, from);
 		MoveOrder order = matches.settle(sent);
 		NameMatches ofOwner = matches.only(order.owner());
-		if (ofOwner.containers().isEmpty() && ofOwner.withJobs().size() == 1) {
+		if (ofOwner.containers().isEmpty() && ofOwner.withoutContainers().size() == 1) {
 			// nothing on the host may show the owner
-			ProjectId project = ofOwner.withJobs().getFirst();
+			ProjectId project = ofOwner.withoutContainers().getFirst();
 			return new Found(project.home(), order.of(MoveOrder.PROJECT, order.name()).withOwner(project.owner()),
-					true);
+					false);
 		}
 		if (!ofOwner.nodes().isEmpty() || order.kind().equals(MoveOrder.PROJECT)) {
 			return one(order.of(MoveOrder.PROJECT, order.name()), (from != null) ? Set.of(from) : ofOwner.nodes());
 		}
-		if (order.owner() != null && ofOwner.namesakes().isEmpty()) {
+		if (order.owner() != null && ofOwner.namesakesOnNode().isEmpty()) {
 			throw notFound("project or container", order);
 		}
 		return container(order, from, context);
@@ -75,7 +75,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 			MoveOrder order = matches.settle(sent).of(MoveOrder.PROJECT, sent.name());
 			NameMatches ofOwner = matches.only(order.owner());
 			Set<NodeName> nodes = nodesOfBackup(order.name(), ofOwner);
-			if (nodes.size() > 1 && this.homes.isOneProject(ofOwner.containers())) {
+			if (nodes.size() > 1 && ofOwner.homes().size() == 1) {
 				return nodes.stream().map((node) -> new Found(node, order)).toList();
 			}
 		}
@@ -83,7 +83,8 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	}
 
 	private NameMatches match(MoveOrder order, @Nullable NodeName node) {
-		return NameMatches.of(order, node, this.containers, this.resources, this.catalog.withOnlyJobs());
+		return new NameMatches(this.projects.named(order.name()),
+				order.kind().equals(MoveOrder.PROJECT) ? List.of() : this.containers.byName(order.name()), node);
 	}
 
 	/**
@@ -93,7 +94,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	private Set<NodeName> nodesOfBackup(String name, NameMatches project) {
 		Set<NodeName> holders = this.resources.nodes(ResourceEntry.Kind.VOLUME, name + "_" + FileVolume.KEY);
 		Set<NodeName> nodes = new LinkedHashSet<>();
-		project.containers().stream().map(this.homes::present).filter(holders::contains).forEach(nodes::add);
+		project.homes().stream().filter(holders::contains).forEach(nodes::add);
 		nodes.addAll(project.nodes());
 		return nodes;
 	}
@@ -140,12 +141,12 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	 * What a name has turned out to be, and its node.
 	 *
 	 * @param order the order, with the kind and the name that the object has there
-	 * @param hasOnlyJobs whether it is a project with jobs and no container, at its home
+	 * @param expectsContainers as {@link ProjectEntry#expectsContainers}
 	 */
-	public record Found(NodeName node, MoveOrder order, boolean hasOnlyJobs) {
+	public record Found(NodeName node, MoveOrder order, boolean expectsContainers) {
 
 		Found(NodeName node, MoveOrder order) {
-			this(node, order, false);
+			this(node, order, true);
 		}
 
 	}

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -16,10 +17,9 @@ import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.backups.records.BackupRecord;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.ProjectEraser;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
-import com.deblox.dockermod.features.secrets.SecretStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +38,7 @@ public final class CopyRemoval implements AutoCloseable {
 
 	private final DataHosts hosts;
 
-	private final ProjectCatalog catalog;
-
-	private final SecretStore secrets;
+	private final ProjectEraser eraser;
 
 	private final Holds holds;
 
@@ -48,14 +46,12 @@ public final class CopyRemoval implements AutoCloseable {
 		.every(Duration.ofSeconds(20))
 		.onFailure((ex) -> logger.debug("The copy of a backup stays for now: {}", ex.toString()));
 
-	CopyRemoval(NightlyBackups nightly, RunLease lease, DataHosts hosts, ProjectCatalog catalog, SecretStore secrets,
-			Holds holds) {
+	CopyRemoval(NightlyBackups nightly, RunLease lease, DataHosts hosts, ProjectEraser eraser, Holds holds) {
 		this.nightly = nightly;
 		this.lease = lease;
 		this.hosts = hosts;
 
-		this.catalog = catalog;
-		this.secrets = secrets;
+		this.eraser = eraser;
 		this.holds = holds;
 		this.task.startIdle();
 	}
@@ -102,8 +98,7 @@ public final class CopyRemoval implements AutoCloseable {
 				throw DataHost.refusedStep(node.name(), ex);
 			}
 		}
-		this.secrets.removeAll(copy.owner(), copy.name());
-		this.catalog.forget(copy.name(), copy.owner());
+		this.eraser.forget(new ProjectName(copy.owner(), copy.name()));
 		this.nightly.forget(copy);
 	}
 

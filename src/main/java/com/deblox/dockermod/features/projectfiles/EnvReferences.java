@@ -30,6 +30,8 @@ public final class EnvReferences {
 
 	private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
 
+	private static final Pattern REQUIRED = Pattern.compile("\\$\\{([A-Za-z_]\\w*):?\\?");
+
 	private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[\\ufeff \\t]*(?:export +)?(\\w+) *[=:]");
 
 	private static final Pattern PLAIN_VALUE = Pattern.compile(ASSIGNMENT.pattern() + " *+([\"']?)(.*?)\\2(?: #.*)?$");
@@ -41,6 +43,8 @@ public final class EnvReferences {
 	private final Set<String> envFiles = new TreeSet<>();
 
 	private final Set<String> variables = new TreeSet<>();
+
+	private final Set<String> required = new TreeSet<>();
 
 	/** The visited nodes, because YAML aliases share nodes and can form a cycle. */
 	private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -98,6 +102,7 @@ public final class EnvReferences {
 
 	private void readScalar(String file, String text, boolean isEnvFile) {
 		VARIABLE.matcher(text.replace("$$", "")).results().forEach((found) -> this.variables.add(found.group(1)));
+		REQUIRED.matcher(text.replace("$$", "")).results().forEach((found) -> this.required.add(found.group(1)));
 		if (isEnvFile && text.matches("[ -#%-~]+")) {
 			this.envFiles.add(Path.of(file).resolveSibling(text).normalize().toString());
 		}
@@ -195,6 +200,13 @@ public final class EnvReferences {
 		unset.removeAll(options.variables().keySet());
 		assignments(layout).forEach(unset::remove);
 		return unset;
+	}
+
+	/** Returns the unset variables without which compose refuses the files. */
+	public Set<String> missingVariables(ProjectLayout layout) {
+		Set<String> missing = unsetVariables(layout);
+		missing.retainAll(this.required);
+		return missing;
 	}
 
 	private record Value(Node node, boolean isEnvFile) {

@@ -66,13 +66,13 @@ public final class ProjectStore {
 
 	/** Returns the projects of an owner, the newest first. */
 	public List<StoredProject> of(String owner) {
-		return this.map.copy()
-			.all()
-			.values()
-			.stream()
-			.filter((stored) -> stored.project().owner().equals(owner) && !stored.files().isEmpty())
+		return withFiles().filter((stored) -> stored.project().owner().equals(owner))
 			.sorted(Comparator.comparingLong(StoredProject::changed).reversed())
 			.toList();
+	}
+
+	public Stream<StoredProject> withFiles() {
+		return this.map.copy().all().values().stream().filter((stored) -> !stored.files().isEmpty());
 	}
 
 	/**

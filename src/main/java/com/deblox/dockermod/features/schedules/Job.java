@@ -81,8 +81,14 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 	private Step missed(Instant last, int count, Facts facts) {
 		return new Step(RunRecord.State.MISSED, last,
 				(facts.hasWaited() ? "the project was being changed or saved"
-						: this.project.node() + " was unavailable, or its clock has jumped")
+						: findAbsent(last, facts) + " was unavailable, or a clock has jumped")
 						+ ((count > 1) ? " (" + count + " runs)" : ""));
+	}
+
+	/** Names the home of that time. The present one is not to blame if it was up. */
+	private String findAbsent(Instant due, Facts facts) {
+		return (facts.upSince() == null || facts.upSince().isAfter(due)) ? this.project.node()
+				: this.runs.stream().findFirst().map((run) -> run.project().node()).orElse("its former home");
 	}
 
 	RunRecord.Cause causeOf(Step step) {
@@ -119,8 +125,9 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 	 *
 	 * @param hasWaited whether a change of the project has held the run up until now
 	 * @param running the name of a run of the service that has not ended
+	 * @param upSince the time since which its home is up, if it is
 	 */
-	record Facts(boolean isStopped, boolean hasWaited, @Nullable String running) {
+	record Facts(boolean isStopped, boolean hasWaited, @Nullable String running, @Nullable Instant upSince) {
 	}
 
 	/** What becomes of one time of the schedule. */

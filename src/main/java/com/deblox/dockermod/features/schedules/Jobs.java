@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.NextRuns;
@@ -25,7 +28,8 @@ import com.deblox.dockermod.features.problems.ProblemSource;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled services of all projects. It answers from memory, on any node. */
-record Jobs(ProjectCatalog catalog, RunRecords records, Nodes nodes, Clock clock) implements NextRuns, ProblemSource {
+record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords records, Nodes nodes,
+		Clock clock) implements NextRuns, ProblemSource {
 
 	Stream<Job> all() {
 		return this.catalog.schedules()
@@ -68,6 +72,12 @@ record Jobs(ProjectCatalog catalog, RunRecords records, Nodes nodes, Clock clock
 			.orElse(null);
 	}
 
+	/** Returns the time since which the home of a project is up, if it is. */
+	@Nullable Instant findUpSince(ProjectId project) {
+		Node home = this.nodes.find(project.home());
+		return (home != null && home.state() == NodeState.UP) ? home.since() : null;
+	}
+
 	@Override
 	public List<Next> of(ProjectId project) {
 		return all().filter((job) -> job.project().equals(project))
@@ -88,7 +98,7 @@ record Jobs(ProjectCatalog catalog, RunRecords records, Nodes nodes, Clock clock
 		return Problem.of(Problem.Kind.JOB_FAILED, project.home(), project.name() + " on " + project.node(),
 				project.owner(), troubles.getFirst().since(),
 				troubles.stream().map(Job.Trouble::reason).collect(Collectors.joining("; ")) + ". 'dockermod status -p "
-						+ project.name() + "' shows the runs",
+						+ project.projectName().asArguments() + "' shows the runs",
 				troubles.stream().map(Job.Trouble::detail).collect(Collectors.joining("\n")));
 	}
 

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -63,7 +64,13 @@ final class Scheduler implements AutoCloseable {
 	}
 
 	void startDue() {
-		List<Job> due = this.jobs.all().filter((job) -> job.isDue(this.jobs.clock().instant())).toList();
+		List<Job> all = this.jobs.all().toList();
+		all.stream()
+			.map(Job::project)
+			.distinct()
+			.filter((project) -> !this.jobs.directory().isKnown(project.home()))
+			.forEach(this::follow);
+		List<Job> due = all.stream().filter((job) -> job.isDue(this.jobs.clock().instant())).toList();
 		this.waiting.retainAll(due.stream().map(Scheduler::keyOf).toList());
 		due.stream()
 			.filter(this::isReady)
@@ -76,6 +83,18 @@ final class Scheduler implements AutoCloseable {
 					});
 				}
 			});
+	}
+
+	/**
+	 * Takes over the records of a project whose new home is this host.
+	 * @return whether it has a new home, on any host
+	 */
+	private boolean follow(ProjectId project) {
+		NodeName heir = this.jobs.directory().heirOf(project);
+		if (this.jobs.nodes().self().equals(heir)) {
+			this.jobs.catalog().followFailover(project);
+		}
+		return heir != null;
 	}
 
 	private static List<Object> keyOf(Job job) {
@@ -98,18 +117,26 @@ final class Scheduler implements AutoCloseable {
 
 	private boolean isOwn(Job job, Node self) {
 		ProjectId project = job.project();
+		if (follow(project)) {
+			return false;
+		}
+		// a label can give the containers to another owner, so these count, too
 		List<String> homes = this.jobs.catalog().homesOf(project.name(), project.owner());
-		if (!homes.isEmpty() && !homes.contains(project.node())) {
+		if (!homes.contains(project.node())) {
 			if (homes.contains(self.name().value())) {
 				this.jobs.catalog().followFailover(project);
 			}
-			return false;
+			if (this.jobs.directory().get(project).isLeft()) {
+				return false;
+			}
 		}
-		if (project.node().equals(self.name().value())) {
+		if (project.home().equals(self.name())) {
 			return true;
 		}
 		Node home = this.jobs.nodes().find(project.home());
-		return job.schedule().failsOver() && home != null && home.state() != NodeState.UP && hasSettled(home)
+		boolean isAbsent = (home != null) ? home.state() != NodeState.UP && hasSettled(home)
+				: this.jobs.directory().isHomeGone(project);
+		return job.schedule().failsOver() && isAbsent
 				&& this.jobs.nodes().up().stream().sorted().limit(1).anyMatch(self.name()::equals);
 	}
 
@@ -134,7 +161,7 @@ final class Scheduler implements AutoCloseable {
 
 	private void run(Job job) {
 		Job.Facts facts = new Job.Facts(this.jobs.isStopped(job), this.waiting.remove(keyOf(job)),
-				this.jobs.findRunning(job));
+				this.jobs.findRunning(job), this.jobs.findUpSince(job.project()));
 		for (Job.Step step : job.decide(this.jobs.clock().instant(), facts)) {
 			if (step.state() == RunRecord.State.STARTING) {
 				this.oneOffs.start(job.project(), job.service(), job.causeOf(step),

@@ -41,7 +41,7 @@ public record SecretRoutes(NodeName self, Secrets secrets) {
 
 	private EngineResponse list(EngineRequest request) {
 		return EngineResponse.json(this.self,
-				this.secrets.list(null, request.context())
+				this.secrets.list(null, null, request.context())
 					.stream()
 					.filter(filter(DockerFilters.of(request)))
 					.map(SecretRoutes::describe)
@@ -59,7 +59,7 @@ public record SecretRoutes(NodeName self, Secrets secrets) {
 	 */
 	private Secret find(EngineRequest request) {
 		String reference = request.path().segments().stream().skip(1).collect(Collectors.joining("/"));
-		return this.secrets.list(null, request.context())
+		return this.secrets.list(null, null, request.context())
 			.stream()
 			.filter((one) -> (reference.length() >= DockerFormat.SHORT_ID && one.id().startsWith(reference))
 					|| (one.name().toString().equals(reference) && one.name().equals(name(reference, request))))
@@ -81,7 +81,7 @@ public record SecretRoutes(NodeName self, Secrets secrets) {
 			throw BadRequests
 				.badRequest("A secret has no driver and no template here, and at most 4 KiB of labels: leave them out");
 		}
-		if (this.secrets.list(null, request.context()).stream().anyMatch((one) -> one.name().equals(name))) {
+		if (this.secrets.list(null, null, request.context()).stream().anyMatch((one) -> one.name().equals(name))) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"The secret " + name + " exists already: change it with 'dockermod secret set'");
 		}

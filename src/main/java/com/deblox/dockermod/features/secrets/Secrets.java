@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -23,8 +24,12 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -49,6 +54,8 @@ public final class Secrets implements AutoCloseable {
 
 	private final RoleRights rights;
 
+	private final ProjectDirectory projects;
+
 	private final Deployments deployments;
 
 	private final BackgroundTask task;
@@ -56,10 +63,11 @@ public final class Secrets implements AutoCloseable {
 	/** The old versions that the last run of {@link #tidy} has found unused. */
 	private Set<String> unused = Set.of();
 
-	Secrets(SecretStore store, Cluster cluster, RoleRights rights, Deployments deployments) {
+	Secrets(SecretStore store, Cluster cluster, RoleRights rights, ProjectDirectory projects, Deployments deployments) {
 		this.store = store;
 		this.cluster = cluster;
 		this.rights = rights;
+		this.projects = projects;
 		this.deployments = deployments;
 		this.task = BackgroundTask.of("secrets", this::tidy)
 			.every(Duration.ofMinutes(5))
@@ -73,21 +81,24 @@ public final class Secrets implements AutoCloseable {
 	 */
 	SecretName name(@Nullable String owner, String project, String name, RequestContext context) {
 		this.rights.checkUse(context, "use secrets");
-		return SecretName.of((owner != null) ? owner : this.deployments.ownerOf(project, context), project, name,
-				context.caller());
+		return SecretName.of(ownerOf(owner, project, context), project, name, context.caller());
+	}
+
+	private String ownerOf(@Nullable String typed, String project, RequestContext context) {
+		return (typed != null) ? ProjectName.readOwner(typed) : this.projects.ownerFor(project, context.caller());
 	}
 
 	/**
 	 * Lists the secrets of a client and its groups, or only those that one project can
 	 * use.
 	 */
-	List<Secret> list(@Nullable String project, RequestContext context) {
+	List<Secret> list(@Nullable String project, @Nullable String owner, RequestContext context) {
 		this.rights.checkUse(context, "use secrets");
-		return ((project != null) ? this.store.of(this.deployments.ownerOf(project, context), project)
-				: this.store.current())
+		return ((project != null) ? this.store.of(ownerOf(owner, project, context), project) : this.store.current())
 			.values()
 			.stream()
-			.filter((secret) -> context.caller().owns(secret.name().owner()))
+			.filter((secret) -> context.caller().owns(secret.name().owner())
+					&& (owner == null || ProjectName.readOwner(owner).equals(secret.name().owner())))
 			.sorted(Comparator.comparing((secret) -> secret.name().owner() + " " + secret.name()))
 			.toList();
 	}
@@ -109,7 +120,7 @@ public final class Secrets implements AutoCloseable {
 		return this.store.set(name, value, labels, caller);
 	}
 
-	/** Refuses to remove a secret that a container has, or may have. */
+	/** Refuses to remove a secret that a container has or a task needs, or may. */
 	void checkUnused(SecretName name, Caller caller) {
 		get(name);
 		Usage usage = usage();
@@ -119,6 +130,10 @@ public final class Secrets implements AutoCloseable {
 					"The secret " + name + " is in use" + (users.isEmpty() ? "" : " by " + String.join(", ", users))
 							+ ": deploy the project without it, or remove the project");
 		}
+		tasksOf(List.of(name), null).getOrDefault(name, List.of()).stream().findFirst().ifPresent((task) -> {
+			throw new EngineException(ErrorCode.CONFLICT, null, "The secret " + name + " is in use, because "
+					+ task.explain(caller) + ": deploy the project without it, or remove the project");
+		});
 		if (!usage.unasked().isEmpty() || this.deployments.isDeploying(name)) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"The secret " + name + " may be in use "
@@ -131,6 +146,24 @@ public final class Secrets implements AutoCloseable {
 	void remove(SecretName name, Caller caller) {
 		checkUnused(name, caller);
 		this.store.retire(name, "");
+	}
+
+	/**
+	 * Finds the tasks that would get some secrets at their next runs.
+	 * @param project the only project of interest, or {@code null}
+	 */
+	Map<SecretName, List<TaskNeeds>> tasksOf(List<SecretName> names, @Nullable String project) {
+		Map<SecretName, List<TaskNeeds>> tasks = new HashMap<>();
+		for (TaskNeeds task : this.projects.needs(
+				(one) -> (project == null || project.equals(one.name())) && usableBy(one).anyMatch(names::contains))) {
+			usableBy(task.project()).filter((name) -> task.needsSecret(name.name()))
+				.forEach((name) -> tasks.computeIfAbsent(name, (same) -> new ArrayList<>()).add(task));
+		}
+		return tasks;
+	}
+
+	private Stream<SecretName> usableBy(ProjectId project) {
+		return this.store.of(project.owner(), project.name()).values().stream().map(Secret::name);
 	}
 
 	/** Asks all daemons which containers have which versions. */
@@ -208,9 +241,6 @@ public final class Secrets implements AutoCloseable {
 
 	/** What the secrets must know of the deploys, which depend on them. */
 	public interface Deployments {
-
-		/** Returns the owner for whom a client would deploy a project. */
-		String ownerOf(String project, RequestContext context);
 
 		/** Whether a deploy that can use a secret has not ended. */
 		boolean isDeploying(SecretName secret);

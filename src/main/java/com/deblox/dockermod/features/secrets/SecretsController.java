@@ -10,6 +10,7 @@ import java.util.Map;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
@@ -43,9 +44,10 @@ class SecretsController {
 
 	@GetMapping("/cluster/secrets")
 	Listed list(@RequestParam(required = false) @Nullable String project,
-			@RequestParam(defaultValue = "true") boolean usage, HttpServletRequest request) {
+			@RequestParam(required = false) @Nullable String owner, @RequestParam(defaultValue = "true") boolean usage,
+			HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
-		return describe(this.secrets.list(project, context), usage, context.caller());
+		return describe(this.secrets.list(project, owner, context), project, usage, context.caller());
 	}
 
 	@PutMapping("/cluster/secrets/{name}")
@@ -57,11 +59,11 @@ class SecretsController {
 		JsonNode body = DockerFormat
 			.readLeniently(BodyReader.read(request.getInputStream(), 2 * SecretStore.LARGEST, caller));
 		return describe(
-				List.of(this.secrets.set(
-						secret, body.path("value").isString()
-								? body.path("value").asString().getBytes(StandardCharsets.UTF_8) : decode(body, "data"),
+				List.of(this.secrets.set(secret,
+						body.path("value").isString() ? body.path("value").asString().getBytes(StandardCharsets.UTF_8)
+								: decode(body, "data"),
 						Map.of(), caller)),
-				true, caller);
+				project.isEmpty() ? null : project, true, caller);
 	}
 
 	static byte[] decode(JsonNode body, String field) {
@@ -104,13 +106,21 @@ class SecretsController {
 		return secret;
 	}
 
-	private Listed describe(List<Secret> all, boolean withUsage, Caller caller) {
+	private Listed describe(List<Secret> all, @Nullable String project, boolean withUsage, Caller caller) {
+		Map<SecretName, List<TaskNeeds>> tasks = withUsage
+				? this.secrets.tasksOf(all.stream().map(Secret::name).toList(), project) : Map.of();
 		Secrets.Usage usage = (withUsage && !all.isEmpty()) ? this.secrets.usage()
 				: new Secrets.Usage(Map.of(), List.of());
 		return new Listed(all.stream()
 			.map((secret) -> new Described(secret.name().name(), secret.name().project(), secret.name().owner(),
 					Instant.ofEpochMilli(secret.created()).toString(), secret.by(), usage.of(secret::equals, caller),
-					usage.of((version) -> version.name().equals(secret.name()) && !version.equals(secret), caller)))
+					usage.of((version) -> version.name().equals(secret.name()) && !version.equals(secret), caller),
+					tasks.getOrDefault(secret.name(), List.of())
+						.stream()
+						.map((task) -> task.project().name() + "/" + task.service())
+						.distinct()
+						.sorted()
+						.toList()))
 			.toList(), usage.unasked());
 	}
 
@@ -127,9 +137,11 @@ class SecretsController {
 	 *
 	 * @param usedBy the containers that have this value
 	 * @param outdated those that have an older one
+	 * @param neededBy the tasks that get it at their next runs, as
+	 * {@code project/service}
 	 */
 	record Described(String name, String project, String owner, String changed, String by, List<String> usedBy,
-			List<String> outdated) {
+			List<String> outdated, List<String> neededBy) {
 	}
 
 }

@@ -7,7 +7,7 @@
  */
 @ApplicationModule(id = "secrets",
 		allowedDependencies = { "client", "engine", "formats", "labels", "membership", "observability", "replication",
-				"rest", "routing", "security", "tasks", "web" })
+				"rest", "routing", "security", "tasks", "web", "projects" })
 @NullMarked
 package com.deblox.dockermod.features.secrets;
 

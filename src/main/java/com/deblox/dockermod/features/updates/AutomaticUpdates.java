@@ -42,6 +42,8 @@ final class AutomaticUpdates implements AutoCloseable {
 
 	private final Registries registries;
 
+	private final UpdateTargets candidates;
+
 	private final ContainerUpdater updater;
 
 	private final ServiceUpdateLock lock;
@@ -64,9 +66,10 @@ final class AutomaticUpdates implements AutoCloseable {
 	 * @param index knows the verified owners
 	 * @param people returns the users with valid tokens
 	 */
-	AutomaticUpdates(Registries registries, ContainerUpdater updater, ServiceUpdateLock lock, ContainerIndex index,
-			Supplier<List<Caller>> people, UpdateAudit audit) {
+	AutomaticUpdates(Registries registries, UpdateTargets candidates, ContainerUpdater updater, ServiceUpdateLock lock,
+			ContainerIndex index, Supplier<List<Caller>> people, UpdateAudit audit) {
 		this.registries = registries;
+		this.candidates = candidates;
 		this.updater = updater;
 		this.lock = lock;
 		this.index = index;
@@ -81,7 +84,7 @@ final class AutomaticUpdates implements AutoCloseable {
 	void run(String round) {
 		RequestContext context = RequestContext.ofNode();
 		Cluster cluster = this.registries.cluster();
-		UpdateTargets.Found found = new UpdateTargets(cluster).find(
+		UpdateTargets.Found found = this.candidates.find(
 				new UpdateTargets.Choice(null, cluster.self().value(), null, null, List.of(Labels.UPDATE + "=" + AUTO)),
 				context);
 		found.missing().forEach((error) -> logger.warn("The automatic updates wait for their next time: {}", error));

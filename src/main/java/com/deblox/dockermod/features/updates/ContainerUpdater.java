@@ -40,6 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ContainerUpdater {
 
+	private final UpdateTargets targets;
+
 	private final Cluster cluster;
 
 	private final ImageSupply.Sources images;
@@ -56,13 +58,14 @@ public final class ContainerUpdater {
 
 	private final Supplier<List<FailedUpdate>> failures;
 
-	ContainerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries, RoleRights rights,
+	ContainerUpdater(UpdateTargets targets, ImageSupply.Sources images, Registries registries, RoleRights rights,
 			ImageResolver names, Supplier<List<FailedUpdate>> failures, Lifecycle lifecycle, UpdateHolds holds) {
 		this.holds = holds;
 		this.lifecycle = lifecycle;
 		this.failures = failures;
 		this.names = names;
-		this.cluster = cluster;
+		this.targets = targets;
+		this.cluster = targets.cluster();
 		this.images = images;
 		this.registries = registries;
 		this.rights = rights;
@@ -73,7 +76,7 @@ public final class ContainerUpdater {
 	 */
 	ContainerUpdater withLogins(@Nullable String header) {
 		return (header == null) ? this
-				: new ContainerUpdater(this.cluster, this.images,
+				: new ContainerUpdater(this.targets, this.images,
 						new Registries(this.cluster, this.registries.index(),
 								this.registries.logins().withSent(header)),
 						this.rights, this.names, this.failures, this.lifecycle, this.holds);
@@ -130,7 +133,7 @@ public final class ContainerUpdater {
 	UpdatePlan plan(List<UpdateTarget> targets, ObjectNode change, @Nullable String registryAuth,
 			RequestContext context, UpdatePlan.Around around) {
 		return new UpdatePlan(targets, this.holds,
-				new ProjectUpdate.Order(this, this.cluster, this.lifecycle, change, registryAuth, context, around));
+				new ProjectUpdate.Order(this, this.targets, this.lifecycle, change, registryAuth, context, around));
 	}
 
 	/**

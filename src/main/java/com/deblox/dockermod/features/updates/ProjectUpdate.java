@@ -22,7 +22,6 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
-import com.deblox.dockermod.core.routing.Cluster;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -83,7 +82,7 @@ final class ProjectUpdate {
 		UpdateTarget first = left.getFirst();
 		Map<String, UpdateTarget> targets = new HashMap<>();
 		List<ContainerDetails> containers = new ArrayList<>();
-		new UpdateTargets(order.cluster()).findProject(first, order.context()).forEach((target, container) -> {
+		order.targets().findProject(first, order.context()).forEach((target, container) -> {
 			targets.put(container.id(), target);
 			containers.add(container);
 		});
@@ -383,7 +382,7 @@ final class ProjectUpdate {
 	/** Returns a client that holds even an administrator to the owner's limits. */
 	private EngineClient client(ContainerDetails container) {
 		EngineClient client = new EngineClient(
-				(request) -> this.order.cluster().execute(request.withNode(target(container).node())),
+				(request) -> this.order.targets().cluster().execute(request.withNode(target(container).node())),
 				this.order.context());
 		return this.order.context().caller().isAdmin() ? client.asNode() : client;
 	}
@@ -393,7 +392,7 @@ final class ProjectUpdate {
 	 *
 	 * @param login the credentials for the pulls, or {@code null} for those of this host
 	 */
-	record Order(ContainerUpdater updater, Cluster cluster, Lifecycle lifecycle, ObjectNode change,
+	record Order(ContainerUpdater updater, UpdateTargets targets, Lifecycle lifecycle, ObjectNode change,
 			@Nullable String login, RequestContext context, UpdatePlan.Around around) {
 
 	}

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -28,6 +27,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.routing.Cluster;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -46,8 +46,15 @@ final class UpdateTargets {
 
 	private final Cluster cluster;
 
-	UpdateTargets(Cluster cluster) {
+	private final ProjectDirectory projects;
+
+	UpdateTargets(Cluster cluster, ProjectDirectory projects) {
+		this.projects = projects;
 		this.cluster = cluster;
+	}
+
+	Cluster cluster() {
+		return this.cluster;
 	}
 
 	/**
@@ -154,7 +161,8 @@ final class UpdateTargets {
 			NodeName node = Objects.requireNonNull(response.node());
 			Stream.ofNullable(response.json())
 				.flatMap((rows) -> ContainerSummary.allOf(rows).stream())
-				.filter((row) -> homeOf(row, node).equals(homeOf(first, target.node())) || node.equals(target.node()))
+				.filter((row) -> this.projects.homeOf(node, row).equals(this.projects.homeOf(target.node(), first))
+						|| node.equals(target.node()))
 				.flatMap((row) -> Stream
 					.ofNullable(this.cluster.executeOn(List.of(node), inspect(row.id(), context, Deadline.in(TIME)))
 						.getFirst()
@@ -165,10 +173,6 @@ final class UpdateTargets {
 				.forEach((other) -> found.putIfAbsent(UpdateTarget.of(node, other), other));
 		}
 		return found;
-	}
-
-	private static String homeOf(ContainerView container, NodeName node) {
-		return container.hasLabel(Labels.HOME) ? container.label(Labels.HOME) : node.value();
 	}
 
 	static EngineRequest inspect(String reference, RequestContext context, Deadline deadline) {

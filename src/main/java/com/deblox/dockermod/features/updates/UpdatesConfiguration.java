@@ -45,9 +45,9 @@ class UpdatesConfiguration {
 	private static final Duration PATIENCE = Duration.ofMinutes(30);
 
 	@Bean
-	ContainerUpdater containerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries,
+	ContainerUpdater containerUpdater(UpdateTargets targets, ImageSupply.Sources images, Registries registries,
 			RoleRights rights, ImageResolver names, FailedUpdates failures, Lifecycle lifecycle, UpdateHolds holds) {
-		return new ContainerUpdater(cluster, images, registries, rights, names, failures::bad, lifecycle, holds);
+		return new ContainerUpdater(targets, images, registries, rights, names, failures::bad, lifecycle, holds);
 	}
 
 	@Bean
@@ -67,9 +67,9 @@ class UpdatesConfiguration {
 	}
 
 	@Bean
-	AutomaticUpdates automaticUpdates(Registries registries, ContainerUpdater updater, ServiceUpdateLock lock,
-			ContainerIndex index, IssuedTokens tokens, Observations observations) {
-		return new AutomaticUpdates(registries, updater, lock, index,
+	AutomaticUpdates automaticUpdates(UpdateTargets targets, Registries registries, ContainerUpdater updater,
+			ServiceUpdateLock lock, ContainerIndex index, IssuedTokens tokens, Observations observations) {
+		return new AutomaticUpdates(registries, targets, updater, lock, index,
 				() -> tokens.all()
 					.stream()
 					.filter((issued) -> !issued.revoked())

@@ -6,6 +6,7 @@ import java.util.List;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.NodeAdministration;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
@@ -61,9 +62,9 @@ class ApiConfiguration {
 	}
 
 	@Bean
-	SharesController sharesController(IssuedTokens tokens, ContainerIndex index, PersonalCertificates certificates,
+	SharesController sharesController(IssuedTokens tokens, ProjectDirectory projects, PersonalCertificates certificates,
 			RoleRights rights) {
-		return new SharesController(new SharedProjects(tokens), index, certificates, rights);
+		return new SharesController(new SharedProjects(tokens), projects, certificates, rights);
 	}
 
 	@Bean

@@ -3,15 +3,12 @@ package com.deblox.dockermod.frontends.api;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
-import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.core.tokens.SharedProjects;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -38,16 +35,16 @@ class SharesController {
 
 	private final SharedProjects shares;
 
-	private final ContainerIndex index;
+	private final ProjectDirectory projects;
 
 	private final PersonalCertificates certificates;
 
 	private final RoleRights rights;
 
-	SharesController(SharedProjects shares, ContainerIndex index, PersonalCertificates certificates,
+	SharesController(SharedProjects shares, ProjectDirectory projects, PersonalCertificates certificates,
 			RoleRights rights) {
 		this.shares = shares;
-		this.index = index;
+		this.projects = projects;
 		this.certificates = certificates;
 		this.rights = rights;
 	}
@@ -103,29 +100,9 @@ class SharesController {
 		if (project.isEmpty()) {
 			throw BadRequests.badRequest("The field \"project\" is missing: name a compose project");
 		}
-		List<String> owners = this.index.all()
-			.stream()
-			.filter((entry) -> project.equals(entry.labels().get(Labels.PROJECT)) && caller.owns(entry.owner()))
-			.map((entry) -> ProjectName.ownerOfLabel(entry.owner()))
-			.filter((each) -> owner == null || owner.equals(each))
-			.distinct()
-			.sorted()
-			.toList();
-		if (owners.isEmpty()) {
-			throw new EngineException(ErrorCode.NOT_FOUND, null,
-					"No such project: " + BadRequests.shown(project)
-							+ ((owner != null) ? " of '" + BadRequests.shown(owner) + "'" : "")
-							+ ". 'docker compose ls --all' shows the projects that have containers");
-		}
-		if (owners.size() > 1) {
-			throw new EngineException(ErrorCode.CONFLICT, null,
-					"Several owners have a project " + BadRequests.shown(project) + ": name one of "
-							+ owners.stream()
-								.map((each) -> each.isEmpty() ? "'' (the administrators)" : BadRequests.shown(each))
-								.collect(Collectors.joining(", "))
-							+ " with --owner, or in the field \"owner\"");
-		}
-		return new Caller.Share(owners.getFirst(), project);
+		ProjectName found = this.projects.choose(project, (owner != null) ? ProjectName.readOwner(owner) : null, caller,
+				ProjectEntry::isActive);
+		return new Caller.Share(found.owner(), found.name());
 	}
 
 	private record Wanted(Caller caller, Caller.Share project, Duration life) {

@@ -11,7 +11,7 @@
 @ApplicationModule(id = "api",
 		allowedDependencies = { "traffic", "actions", "doctor", "failover", "moves", "events", "index", "routing",
 				"templates", "tokens", "membership", "observability", "rest", "security", "web", "capacity", "client",
-				"engine", "formats", "labels", "discovery" })
+				"engine", "formats", "labels", "discovery", "projects" })
 @NullMarked
 package com.deblox.dockermod.frontends.api;
 

@@ -8,6 +8,7 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.placement.Locations;
 import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.provisioning.ContainerCreator;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.rights.ImageResolver;
@@ -52,9 +53,10 @@ class DockerApiConfiguration {
 
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
-			Locations locations, NetworkSupply networks, SupportedVersions versions, Departures departures) {
+			Locations locations, NetworkSupply networks, SupportedVersions versions, Departures departures,
+			ProjectDirectory projects) {
 		return RouteTable.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations,
-				networks, versions, departures);
+				networks, versions, departures, projects);
 	}
 
 	@Bean

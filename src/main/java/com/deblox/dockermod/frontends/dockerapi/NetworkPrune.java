@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.NetworkDetails;
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -24,6 +25,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.formats.PruneFilter;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.core.routing.NetworkUse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -32,9 +35,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * {@code POST /networks/prune}: removes the networks that no container of the cluster
  * uses, running or not. A single daemon knows only its own containers, so the nodes do
- * not get this request. The containers of lost nodes count, too.
+ * not get this request. The containers of lost nodes count, too, and so do the tasks of
+ * projects.
  */
-record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) implements Engine {
+record NetworkPrune(ClusterRequests requests, NetworkUse use, ProjectDirectory projects,
+		Clock clock) implements Engine {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -85,8 +90,11 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 				ContainerSummary.allOf(containers).forEach((container) -> container.networks().forEach(used::add));
 			}
 		}
+		List<TaskNeeds> tasks = this.projects.needs((project) -> true);
 		for (Network network : networks) {
-			if (!answered.containsAll(this.use.users(network.name()))) {
+			String owner = network.labels().path(Caller.OWNER).asString("");
+			if (!answered.containsAll(this.use.users(network.name()))
+					|| tasks.stream().anyMatch((task) -> task.needsNetwork(network.name(), owner))) {
 				used.add(network.name());
 			}
 		}

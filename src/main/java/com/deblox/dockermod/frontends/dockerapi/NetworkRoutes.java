@@ -22,6 +22,7 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.Locations;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanner;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -62,7 +63,11 @@ final class NetworkRoutes {
 
 	private final NetworkSupply supply;
 
-	NetworkRoutes(ClusterRequests requests, NetworkUse use, Locations locations, OverlayPlanner overlays) {
+	private final ProjectDirectory projects;
+
+	NetworkRoutes(ClusterRequests requests, NetworkUse use, Locations locations, OverlayPlanner overlays,
+			ProjectDirectory projects) {
+		this.projects = projects;
 		this.supply = new NetworkSupply(requests.cluster()::executeOn, use, requests.quick(), overlays);
 		this.requests = requests;
 		this.cluster = requests.cluster();
@@ -76,7 +81,7 @@ final class NetworkRoutes {
 		Engine connect = new NetworkConnect(this.requests, this.names, this.use, this.supply);
 		return Map.of("GET /networks", this::list, "POST /networks/prune",
 				new ProjectFilter(this.locations, this.cluster.self())
-					.prune(new NetworkPrune(this.requests, this.use, Clock.systemUTC()), this.requests),
+					.prune(new NetworkPrune(this.requests, this.use, this.projects, Clock.systemUTC()), this.requests),
 				"POST /networks/create", new NetworkCreate(this.requests, this.supply, this.locations),
 				"GET /networks/{id}", this::inspect, "POST /networks/{id}/connect", connect,
 				"POST /networks/{id}/disconnect", connect, "DELETE /networks/{id}", new NetworkRemoval(this.names,

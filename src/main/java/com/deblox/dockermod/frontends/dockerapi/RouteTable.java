@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.Operations;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Locations;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.traffic.Departures;
 
@@ -55,7 +56,7 @@ final class RouteTable {
 	 */
 	static RouteTable of(ClusterRequests requests, Function<CreateOrder, List<NodeResponse>> creator,
 			ImageRoutes images, Locations locations, NetworkSupply networks, SupportedVersions versions,
-			Departures departures) {
+			Departures departures, ProjectDirectory projects) {
 		SystemRoutes system = new SystemRoutes(requests.cluster(), locations, versions);
 		Proxies proxies = new Proxies(system.events(), departures);
 		departures.addListener(proxies);
@@ -63,7 +64,7 @@ final class RouteTable {
 				new ContainerRoutes(requests, creator, locations, new NetworkNames(requests, networks.use()))
 					.handlers(),
 				images.handlers(),
-				new NetworkRoutes(requests, networks.use(), locations, networks.overlays()).handlers(),
+				new NetworkRoutes(requests, networks.use(), locations, networks.overlays(), projects).handlers(),
 				new VolumeRoutes(requests, locations).handlers(), system.handlers()), requests.cluster())
 			.behind(proxies);
 	}

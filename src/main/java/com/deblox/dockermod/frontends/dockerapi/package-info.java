@@ -14,7 +14,7 @@
 @ApplicationModule(id = "dockerapi",
 		allowedDependencies = { "client", "traffic", "builds", "failover", "images", "index", "networks", "placement",
 				"provisioning", "rights", "routing", "membership", "observability", "security", "web", "bytes",
-				"capacity", "docker", "engine", "formats", "labels", "tasks", "secrets" })
+				"capacity", "docker", "engine", "formats", "labels", "tasks", "secrets", "projects" })
 @NullMarked
 package com.deblox.dockermod.frontends.dockerapi;
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import org.jspecify.annotations.Nullable;
 import org.mockito.Answers;
@@ -54,7 +55,7 @@ public final class TestHolds {
 				}));
 		this.store = new HoldStore(map, new NodeName(node), Clock.systemUTC());
 		this.holds = new Holds(this.store, this.nodes);
-		this.scopes = new HoldScopes(mock(), this.nodes);
+		this.scopes = new HoldScopes(new ProjectHomes(this.nodes, mock(), mock()));
 	}
 
 	private @Nullable Node find(String name) {

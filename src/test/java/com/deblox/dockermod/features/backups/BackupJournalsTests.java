@@ -48,10 +48,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.function.ThrowingSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -260,7 +259,7 @@ class BackupJournalsTests {
 
 		private BackupBeans start() {
 			DataHosts hosts = mock();
-			given(hosts.nodes()).willReturn(this.node.scopes.nodes());
+			given(hosts.nodes()).willReturn(this.node.scopes.homes().nodes());
 			given(hosts.self(any())).willAnswer((call) -> new DataHost(FakeDataDaemon.NODE,
 					new EngineClient(this::call, call.getArgument(0), (time) -> {
 					}), () -> {

@@ -9,7 +9,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.features.deploys.ProjectEraser;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
@@ -58,7 +59,7 @@ class RestorePlanTests {
 		when(secrets.of("", "shop")).thenReturn(Map.of("KEY", secret));
 		assertThat(scene.restore().getFirst()).startsWith(result);
 		verify(secrets, times(changes)).copy(eq(secret), eq("try"), any());
-		verify(scene.beans.get(ProjectCatalog.class), times(changes)).forget("try", "");
+		verify(scene.beans.get(ProjectEraser.class), times(changes)).forgetDeploys(new ProjectName("", "try"));
 		verify(scene.beans.get(ProjectStarts.class)).preview(any(), any(), eq("shop"), any());
 	}
 

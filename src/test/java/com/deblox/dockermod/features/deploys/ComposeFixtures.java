@@ -6,6 +6,7 @@ import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
@@ -24,14 +25,14 @@ public final class ComposeFixtures {
 	private ComposeFixtures() {
 	}
 
-	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster) {
-		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), mock(), mock());
-		return new Projects(cluster, new RoleRights(), mock(), places,
+	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster, ProjectDirectory directory) {
+		ProjectPlaces places = new ProjectPlaces(cluster, directory, mock());
+		return new Projects(cluster, new ProjectTargets(new RoleRights(), directory, places), mock(), places, directory,
 				new ProjectStore(
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()),
-				mock(), new DeployDispatch(cluster, mock(), places, mock()), mock(), mock());
+				mock(), new DeployDispatch(cluster, directory, places, mock()), mock(), mock());
 	}
 
 }

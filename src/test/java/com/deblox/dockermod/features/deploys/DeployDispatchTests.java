@@ -28,7 +28,8 @@ class DeployDispatchTests {
 		ProjectId project = new ProjectId("shop", "", "c");
 		DeployDispatch dispatch = new DeployDispatch(cluster, mock(), places, mock());
 		byte[] draft = "labels: {dockermod.failover: on-node-failure}".getBytes(StandardCharsets.UTF_8);
-		assertThatThrownBy(() -> dispatch.send(project, ComposeVerb.DEPLOY, null, null, null, draft, Requests.ORIGIN))
+		assertThatThrownBy(() -> dispatch.send(project, ComposeVerb.DEPLOY,
+				new DeployDispatch.Options(null, null, null, null), draft, Requests.ORIGIN))
 			.hasMessageContainingAll("dockermod.failover", "upgrade c first");
 	}
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.holds.TestHolds;
+import com.deblox.dockermod.core.projects.ProjectFixtures;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -100,7 +101,7 @@ final class Shop {
 		ComposeCalls compose = host.compose();
 		PlaceClaims claims = mock(PlaceClaims.class,
 				(call) -> call.getMethod().getName().equals("claim") ? DeployHost.NAME : null);
-		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), mock(), claims);
+		ProjectPlaces places = new ProjectPlaces(cluster, ProjectFixtures.empty(), claims);
 		ProjectContainers containers = new ProjectContainers(cluster, places);
 		ProjectFiles files = new ProjectFiles(this.store, host.folders(), "/srv", DeployHost.NAME);
 		FileHosts hosts = new FileHosts(cluster, mock(), false);

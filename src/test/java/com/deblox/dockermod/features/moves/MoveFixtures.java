@@ -15,7 +15,7 @@ public final class MoveFixtures {
 
 	/** The index is empty, so the order of a project or a volume must name its source. */
 	public static Moves moves(Cluster cluster) {
-		return new Moves(cluster, new RoleRights(), new SourceFinder(cluster, mock(), mock(), mock(), mock()));
+		return new Moves(cluster, new RoleRights(), new SourceFinder(cluster, mock(), mock(), mock()));
 	}
 
 }

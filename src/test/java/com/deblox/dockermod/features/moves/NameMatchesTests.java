@@ -5,8 +5,9 @@ import java.util.List;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
-import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectScene;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,9 +18,20 @@ class NameMatchesTests {
 
 	private static final MoveOrder SHOP = order("{\"name\": \"shop\"}");
 
-	private static final ContainerEntry BOBS = IndexFixtures.of("bob", IndexFixtures.entry("1", "a", "shop-web-1"));
+	private static final ProjectId BOBS = new ProjectId("shop", "bob", "a");
 
-	private static final ResourceEntry ADAS = IndexFixtures.volume("decoy", "b", "ada/shop", "ada");
+	private static final ProjectId ADAS = new ProjectId("shop", "ada", "b");
+
+	private final ProjectScene scene = new ProjectScene();
+
+	@BeforeEach
+	void start() {
+		this.scene.container("shop-web-1", BOBS, "a", "shop_data");
+	}
+
+	private NameMatches match(ContainerEntry... namesakes) {
+		return new NameMatches(this.scene.directory.named("shop"), List.of(namesakes), null);
+	}
 
 	private static MoveOrder order(String json) {
 		return MoveOrder.read(JsonMapper.shared().readTree(json));
@@ -27,8 +39,8 @@ class NameMatchesTests {
 
 	@Test
 	void nameOfSeveralOwnersNeedsTheOwner() {
-		NameMatches all = new NameMatches(List.of(BOBS), List.of(ADAS), List.of(IndexFixtures.entry("2", "c", "shop")),
-				List.of());
+		this.scene.volume("decoy", ADAS);
+		NameMatches all = match(IndexFixtures.entry("2", "c", "shop"));
 
 		assertThatThrownBy(() -> all.settle(SHOP)).hasMessageContaining("the administrators, ada, bob");
 		assertThat(all.settle(SHOP.withOwner("bob")).owner()).isEqualTo("bob");
@@ -38,8 +50,8 @@ class NameMatchesTests {
 
 	@Test
 	void projectWithOnlyJobsIsOneMoreMeaning() {
-		NameMatches all = new NameMatches(List.of(BOBS), List.of(), List.of(),
-				List.of(new ProjectId("shop", "ada", "b")));
+		this.scene.deployJob(ADAS, false);
+		NameMatches all = match();
 
 		assertThatThrownBy(() -> all.settle(SHOP)).hasMessageContaining("ada, bob");
 		assertThat(all.only("ada").nodes()).containsExactly(new NodeName("b"));
@@ -47,7 +59,7 @@ class NameMatchesTests {
 
 	@Test
 	void onlyOwnerIsNotSentToNodesThatMayBeOlder() {
-		NameMatches all = new NameMatches(List.of(BOBS), List.of(), List.of(), List.of());
+		NameMatches all = match();
 
 		assertThat(all.settle(SHOP.withOwner("bob")).toJson().has("owner")).isFalse();
 		assertThat(all.settle(SHOP.withOwner("ada")).owner()).isEqualTo("ada");
@@ -55,12 +67,8 @@ class NameMatchesTests {
 
 	@Test
 	void volumesThatAnAdministratorHasGivenAProjectAreNoSecondMeaning() {
-		ContainerEntry mounts = new ContainerEntry("1", BOBS.node(), BOBS.names(), "alpine", "running", null, null, 0,
-				BOBS.labels(), 1, List.of(), List.of("shop_data"));
-
-		assertThat(new NameMatches(List.of(mounts), List.of(IndexFixtures.volume("shop_data", "a", "shop")), List.of(),
-				List.of())
-			.settle(SHOP)).isEqualTo(SHOP);
+		this.scene.volume("shop_data", new ProjectId("shop", "", "a"));
+		assertThat(match().settle(SHOP)).isEqualTo(SHOP);
 	}
 
 	@Test

@@ -14,6 +14,7 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectScene;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
@@ -26,9 +27,12 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.startsWith;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 /**
  * Schedulers share a fake clock and the records of a job that is due each day at 03:00.
@@ -38,6 +42,8 @@ class SchedulerTests {
 	private static final ProjectId SHOP = new ProjectId("shop", "ann", "home");
 
 	private final List<RunRecord> runs = new ArrayList<>();
+
+	private final ProjectScene scene = new ProjectScene();
 
 	private final ProjectCatalog catalog = mock();
 
@@ -50,6 +56,8 @@ class SchedulerTests {
 	private final Clock clock = mock();
 
 	private NodeState ofHome = NodeState.UP;
+
+	private Instant homeSince = Instant.EPOCH;
 
 	private RunRecord.@Nullable State outcome = RunRecord.State.SUCCEEDED;
 
@@ -87,15 +95,15 @@ class SchedulerTests {
 		Nodes nodes = mock();
 		given(nodes.self()).willReturn(new NodeName(self));
 		given(nodes.up()).willReturn(List.of(new NodeName("b"), new NodeName("a")));
-		for (String name : List.of("home", self)) {
+		for (String name : this.scene.directory.isKnown(SHOP.home()) ? List.of("home", self) : List.of(self)) {
 			Node node = mock();
 			given(node.name()).willReturn(new NodeName(name));
 			given(node.isTracked()).willReturn(true);
-			given(node.since()).willReturn(Instant.EPOCH);
+			given(node.since()).willReturn(name.equals("home") ? this.homeSince : Instant.EPOCH);
 			given(node.state()).willReturn(name.equals("home") ? this.ofHome : NodeState.UP);
 			given(nodes.find(new NodeName(name))).willReturn(node);
 		}
-		return new Jobs(this.catalog, this.records, nodes, this.clock);
+		return new Jobs(this.scene.directory, this.catalog, this.records, nodes, this.clock);
 	}
 
 	/** Each one is new, as after a restart. */
@@ -142,6 +150,37 @@ class SchedulerTests {
 		assertThat(tick(on("b"), "1T03:01")).isEmpty();
 		assertThat(tick(on("a"), "1T03:01")).containsExactly("succeeded");
 		assertThat(tick(on("home"), "1T03:02")).hasSize(1);
+	}
+
+	@Test
+	void startDueWithThePolicyGoesOnAfterTheHomeIsGivenUp() {
+		schedule(true);
+		this.scene.giveUp("home");
+		assertThat(tick(on("b"), "1T03:01")).isEmpty();
+		assertThat(tick(on("a"), "1T03:01")).containsExactly("succeeded");
+	}
+
+	@Test
+	void startDueLetsOnlyTheHeirTakeTheProjectOverEvenBeforeARunIsDue() {
+		schedule(true);
+		this.scene.deployJob(SHOP, true);
+		this.scene.giveUp("home");
+		tick(on("b"), "1T01:00");
+		then(this.catalog).should(never()).followFailover(any());
+		tick(on("a"), "1T01:00");
+		then(this.catalog).should().followFailover(SHOP);
+	}
+
+	@Test
+	void missedRunIsBlamedOnTheHomeOfItsTime() {
+		this.runs.add(new RunRecord(new ProjectId("shop", "ann", "former"), "report", "run", 0,
+				new RunRecord.Cause("ann", 0, 0, 0), 0, "former", "1",
+				new RunRecord.Result(RunRecord.State.SUCCEEDED, 0, null, ""), 0));
+		tick(on("home"), "1T05:00");
+		then(this.records).should().omit(any(), any(), any(), any(), any(), startsWith("former was unavailable"));
+		this.homeSince = time("2T04:30");
+		tick(on("home"), "2T05:00");
+		then(this.records).should().omit(any(), any(), any(), any(), any(), startsWith("home was unavailable"));
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -15,6 +16,9 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectScene;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -76,13 +80,29 @@ class SecretsTests {
 	}
 
 	@Test
+	void removeWhenAJobNeedsTheSecretIsRefused() {
+		SecretName shadowed = new SecretName("ann", "", "KEY");
+		List.of(KEY, shadowed).forEach((name) -> set(name, "value"));
+		ProjectScene scene = new ProjectScene();
+		ProjectId shop = new ProjectId("shop", "ann", "a");
+		scene.deployJob(shop, false);
+		scene.needs.add(new TaskNeeds(shop, "report", Set.of(), Set.of(), Set.of("KEY"), null));
+		try (Secrets secrets = new Secrets(this.store, mock(), new RoleRights(), scene.directory, mock())) {
+			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> secrets.remove(KEY, Caller.TOKEN))
+				.withMessageContaining("the service report of the project shop needs it");
+			secrets.remove(shadowed, Caller.TOKEN);
+		}
+		assertThat(this.store.current()).containsOnlyKeys(KEY);
+	}
+
+	@Test
 	void tidyErasesAnOldValueOnlyWhenAllHostsDoWithoutIt() {
 		Secret old = set(KEY, "old");
 		Secret current = set(KEY, "new");
 		Cluster cluster = mock();
 		given(cluster.self()).willReturn(SELF);
 		given(cluster.nodes()).willReturn(List.of(FakeCluster.node("a", NodeState.UP)));
-		try (Secrets secrets = new Secrets(this.store, cluster, new RoleRights(), mock())) {
+		try (Secrets secrets = new Secrets(this.store, cluster, new RoleRights(), mock(), mock())) {
 			for (EngineResponse list : List.of(EngineResponse.error(SELF, 500, "down"),
 					EngineResponse.json(SELF, List.of(Map.of("Labels", Map.of(Labels.SECRETS, old.id())))),
 					EngineResponse.json(SELF, List.of()))) {

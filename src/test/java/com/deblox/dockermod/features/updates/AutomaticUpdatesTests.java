@@ -61,7 +61,8 @@ class AutomaticUpdatesTests {
 		});
 		ContainerIndex index = mock();
 		List<UpdateTarget> outdated = List.of(containerOf("ada", index), containerOf("bob", index));
-		try (AutomaticUpdates updates = new AutomaticUpdates(mock(), updater, mock(), index, List::of, mock())) {
+		try (AutomaticUpdates updates = new AutomaticUpdates(mock(), mock(), updater, mock(), index, List::of,
+				mock())) {
 			await().untilAsserted(() -> {
 				updates.start(outdated, "round");
 				assertThat(updated).filteredOn("bob"::equals).hasSizeGreaterThan(1);

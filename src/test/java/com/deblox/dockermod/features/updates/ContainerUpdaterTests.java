@@ -20,6 +20,7 @@ import com.deblox.dockermod.core.images.ImageFixtures;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
+import com.deblox.dockermod.core.projects.ProjectFixtures;
 import com.deblox.dockermod.core.provisioning.ContainerCreator;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
@@ -119,7 +120,7 @@ class ContainerUpdaterTests {
 
 	private ContainerUpdater updater(Map<String, NodeName> built, @Nullable Path credentials) {
 		ImageIndex index = ImageFixtures.index(built);
-		return new ContainerUpdater(this.cluster.engine,
+		return new ContainerUpdater(new UpdateTargets(this.cluster.engine, ProjectFixtures.empty()),
 				new ImageSupply.Sources(index, this.cluster.nodeA.nodes, this.cluster.fanOut, this.cluster.deadlines,
 						this.cluster.copies),
 				new Registries(this.cluster.engine, index, new RegistryLogins(credentials, RoutingCluster.A)),

@@ -14,6 +14,7 @@ import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.images.ImageFixtures;
 import com.deblox.dockermod.core.images.ImageIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
@@ -36,14 +37,14 @@ public class UpdateBeans {
 	}
 
 	@Bean
-	UpdateTargets targets(Cluster cluster) {
-		return new UpdateTargets(cluster);
+	UpdateTargets targets(Cluster cluster, ProjectDirectory projects) {
+		return new UpdateTargets(cluster, projects);
 	}
 
 	@Bean
-	ContainerUpdater updater(Cluster cluster, TestNode node, OperationDeadlines deadlines) {
+	ContainerUpdater updater(UpdateTargets targets, Cluster cluster, TestNode node, OperationDeadlines deadlines) {
 		ImageIndex index = ImageFixtures.index();
-		return new ContainerUpdater(cluster,
+		return new ContainerUpdater(targets,
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
 						new ImageCopier(node.engines::of, deadlines::pull, (pull) -> pull)),
 				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),

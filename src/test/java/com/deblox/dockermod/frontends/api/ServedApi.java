@@ -27,6 +27,8 @@ import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectFixtures;
 import com.deblox.dockermod.core.provisioning.CreatePreview;
 import com.deblox.dockermod.core.routing.ClusterEngine;
 import com.deblox.dockermod.core.routing.NodeAdministration;
@@ -76,9 +78,6 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -87,6 +86,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -327,8 +328,13 @@ public abstract class ServedApi {
 		}
 
 		@Bean
-		Projects projects(TestNode node, ClusterEngine cluster) {
-			return ComposeFixtures.projects(node.hazelcast, cluster);
+		ProjectDirectory directory(TestNode node, ContainerIndex index) {
+			return ProjectFixtures.directory(node.nodes, index, mock());
+		}
+
+		@Bean
+		Projects projects(TestNode node, ClusterEngine cluster, ProjectDirectory directory) {
+			return ComposeFixtures.projects(node.hazelcast, cluster, directory);
 		}
 
 		@Bean

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.TaskClock;
+import com.deblox.dockermod.core.projects.ProjectFixtures;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
 import com.deblox.dockermod.core.routing.FakeCluster;
@@ -226,7 +227,8 @@ class HostileRequestsTests {
 					new FakeLocations(),
 					new NetworkSupply(requests.cluster()::executeOn, new FakeNetworkUse(), requests.quick(),
 							OverlayPlanners.idle()),
-					new SupportedVersions(new FakeCluster("a")), new Departures(requests.cluster().self()));
+					new SupportedVersions(new FakeCluster("a")), new Departures(requests.cluster().self()),
+					ProjectFixtures.empty());
 			FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(new DockerApiFilter(
 					new DockerPathReader("node1"::equals), routes, new SupportedVersions(new FakeCluster("a")),
 					new RequestReader(), new RoleRights(), new OpenStreams(), new WaitingClients(new TaskClock()),

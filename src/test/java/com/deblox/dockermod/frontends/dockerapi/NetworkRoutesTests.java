@@ -14,6 +14,9 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.NetworkDefinition;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
 import com.deblox.dockermod.core.routing.NetworkUse;
 import org.awaitility.Awaitility;
@@ -25,6 +28,9 @@ import static com.deblox.dockermod.base.engine.Requests.text;
 import static com.deblox.dockermod.frontends.dockerapi.ThreeNodes.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Networks on three nodes.
@@ -41,9 +47,11 @@ class NetworkRoutesTests {
 
 	private final FakeNetworkUse use = new FakeNetworkUse();
 
-	private final RouteTable table = new RouteTable(List
-		.of(new NetworkRoutes(this.nodes.requests, this.use, this.nodes.locations, OverlayPlanners.idle()).handlers()),
-			this.nodes.cluster);
+	private final ProjectDirectory projects = mock();
+
+	private final RouteTable table = new RouteTable(List.of(new NetworkRoutes(this.nodes.requests, this.use,
+			this.nodes.locations, OverlayPlanners.idle(), this.projects)
+		.handlers()), this.nodes.cluster);
 
 	@Test
 	void listWhenNodesHaveTheSameNetworkIsOneRow() {
@@ -356,6 +364,17 @@ class NetworkRoutesTests {
 	void pruneWhenNothingIsUnusedIsNull() {
 		this.nodes.cluster.answers(200, "[]");
 		assertThat(text(execute("POST", "/networks/prune", null))).isEqualTo("{\"NetworksDeleted\":null}");
+	}
+
+	@Test
+	void pruneSparesWhatAJobNeeds() {
+		this.nodes.engines.values()
+			.forEach((engine) -> engine
+				.answers((request) -> engine.answer(200, request.path().toString().equals("/networks")
+						? "[{\"Name\":\"free\",\"Id\":\"1\"},{\"Name\":\"jobs\",\"Id\":\"2\"}]" : "[]")));
+		given(this.projects.needs(any())).willReturn(List
+			.of(new TaskNeeds(new ProjectId("shop", "", "a"), "report", Set.of(), Set.of("jobs"), Set.of(), null)));
+		assertThat(text(execute("POST", "/networks/prune", null))).isEqualTo("{\"NetworksDeleted\":[\"free\"]}");
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.Operations;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.core.projects.ProjectFixtures;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
 import com.deblox.dockermod.core.routing.FakeCluster;
@@ -44,7 +45,7 @@ class RouteTableTests {
 	private static final RouteTable TABLE = RouteTable
 		.of(REQUESTS, (order) -> List.of(), ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(),
 				new NetworkSupply(CLUSTER::executeOn, new FakeNetworkUse(), REQUESTS.quick(), OverlayPlanners.idle()),
-				new SupportedVersions(CLUSTER), new Departures(CLUSTER.self()))
+				new SupportedVersions(CLUSTER), new Departures(CLUSTER.self()), ProjectFixtures.empty())
 		.with(new SecretRoutes(CLUSTER.self(), mock()).handlers());
 
 	@Test

@@ -102,8 +102,12 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 
 	/** Whether it is such a copy. No label marks that of a user. */
 	public boolean isCopy(BackupSubject subject) {
-		return subject.kind().equals(MoveOrder.PROJECT) && copies().stream()
-			.anyMatch((copy) -> copy.name().equals(subject.name()) && copy.owner().equals(subject.owner()));
+		return subject.kind().equals(MoveOrder.PROJECT) && isCopy(subject.project());
+	}
+
+	@Override
+	public boolean isCopy(ProjectName project) {
+		return copies().stream().anyMatch((copy) -> new ProjectName(copy.owner(), copy.name()).equals(project));
 	}
 
 	/** Returns the subjects of which a restore has worked in this cluster. */
@@ -143,7 +147,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		return lost()
 			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and "
 					+ describe(last.subject(), last) + ": restore it, or give it up with 'dockermod backup --forget "
-					+ new ProjectName(last.subject().owner(), last.subject().name()).asArguments() + "'")
+					+ last.subject().project().asArguments() + "'")
 			.sorted()
 			.toList();
 	}
@@ -165,13 +169,12 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 
 	/** No backup misses a purged project, even if its host is lost. */
 	@Override
-	public synchronized void purge(ProjectId project) {
+	public synchronized void forget(ProjectName project) {
 		this.map.copy()
 			.all()
 			.values()
 			.stream()
-			.filter((last) -> last.daemon() != null && last.subject().name().equals(project.name())
-					&& last.subject().owner().equals(project.owner()))
+			.filter((last) -> last.daemon() != null && last.subject().project().equals(project))
 			.toList()
 			.forEach((last) -> this.map.put(last.on(null)));
 	}
@@ -197,16 +200,6 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 					last.error().isEmpty() ? null : last.error(),
 					(last.restore() != null) ? show(last.restore()) : null))
 			.orElse(null);
-	}
-
-	@Override
-	public List<OfUser> ofUsers() {
-		return this.subjects.projects()
-			.stream()
-			.filter((one) -> !one.subject().owner().isEmpty() && !isCopy(one.subject()))
-			.map((one) -> new ProjectId(one.subject().name(), one.subject().owner(), one.home().value()))
-			.map((id) -> new OfUser(id.name(), id.owner(), id.node(), of(id)))
-			.toList();
 	}
 
 	private static LastRestore show(BackupRecord.Restore last) {

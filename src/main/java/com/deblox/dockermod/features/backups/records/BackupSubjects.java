@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,16 +36,16 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.compose.IsolatedModel;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -58,8 +59,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Finds what the cluster has to back up.
  */
-public record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources, ProjectHomes homes,
-		DataHosts hosts, ProjectCatalog catalog) {
+public record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources,
+		ProjectDirectory directory, DataHosts hosts) {
 
 	private static final Duration TIME = Duration.ofMinutes(1);
 
@@ -75,57 +76,49 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	}
 
 	/**
-	 * Returns the projects with containers or jobs, from memory. The copies of a restore
-	 * are not among them, and neither is one in which a node runs.
+	 * Returns the active projects, from memory. The copies of a restore are not among
+	 * them, and neither is one in which a node runs.
 	 */
 	List<Found> projects() {
-		return projects((name) -> true);
+		return subjectsOf(this.directory.all());
 	}
 
-	private List<Found> projects(Predicate<String> isWanted) {
-		return Stream
-			.concat(this.containers.all()
-				.stream()
-				.filter((container) -> isWanted.test(container.labels().getOrDefault(Labels.PROJECT, "")))
-				.map(ContainerEntry::project),
-					this.catalog.withOnlyJobs()
-						.stream()
-						.filter((project) -> isWanted.test(project.name()))
-						.map((project) -> project.projectName().key()))
-			.filter((project) -> !project.isEmpty())
-			.distinct()
-			.sorted()
-			.flatMap(this::projectsOf)
+	private List<Found> subjectsOf(List<ProjectEntry> entries) {
+		return entries.stream()
+			.filter(ProjectEntry::isActive)
+			.collect(
+					Collectors.groupingBy((entry) -> entry.id().projectName(), LinkedHashMap::new, Collectors.toList()))
+			.values()
+			.stream()
+			.flatMap(this::copiesOf)
 			.toList();
 	}
 
 	/**
-	 * Returns the projects of one owner and name. There are several if hosts have started
-	 * it separately.
+	 * Returns the subjects of one owner and name. If hosts have started it separately,
+	 * there is one for each host.
 	 */
-	Stream<Found> projectsOf(String project) {
-		List<ContainerEntry> all = this.containers.byProject(project);
-		if (all.isEmpty()) {
-			List<ProjectId> withJobs = this.catalog.withOnlyJobs()
-				.stream()
-				.filter((one) -> one.projectName().key().equals(project))
-				.toList();
-			return withJobs.stream()
-				.map((one) -> new Found(new BackupSubject(MoveOrder.PROJECT, one.name(), one.owner(),
-						(withJobs.size() > 1) ? one.node() : ""), new NodeName(one.node()), List.of()));
-		}
-		String name = all.getFirst().labels().getOrDefault(Labels.PROJECT, "");
-		if (all.stream().anyMatch(BackupSubjects::runsNode) || isCopy(name, all)) {
+	private Stream<Found> copiesOf(List<ProjectEntry> homes) {
+		ProjectId first = homes.getFirst().id();
+		List<ContainerEntry> all = homes.stream().flatMap((home) -> home.containers().stream()).toList();
+		if (all.stream().anyMatch(BackupSubjects::runsNode) || (!all.isEmpty() && isCopy(first.name(), all))) {
 			return Stream.empty();
 		}
-		boolean isOne = this.homes.isOneProject(all);
-		return all.stream()
-			.collect(Collectors.groupingBy((one) -> isOne ? "" : one.node().value(), TreeMap::new, Collectors.toList()))
-			.entrySet()
+		Function<String, BackupSubject> subject = (from) -> new BackupSubject(MoveOrder.PROJECT, first.name(),
+				first.owner(), from);
+		if (homes.size() == 1) {
+			return Stream.of(new Found(subject.apply(""), first.home(), all));
+		}
+		Map<NodeName, List<ContainerEntry>> parts = all.stream()
+			.collect(Collectors.groupingBy(ContainerEntry::node, TreeMap::new, Collectors.toList()));
+		homes.stream()
+			.filter((home) -> home.containers().isEmpty())
+			.forEach((home) -> parts.putIfAbsent(home.id().home(), List.of()));
+		return parts.entrySet()
 			.stream()
-			.map((part) -> new Found(new BackupSubject(MoveOrder.PROJECT, name,
-					Objects.requireNonNullElse(all.getFirst().owner(), ""), part.getKey()),
-					part.getValue().getFirst().home(), part.getValue()));
+			.map((part) -> new Found(subject.apply(part.getKey().value()),
+					part.getValue().stream().findFirst().map(this.directory::homeOf).orElse(part.getKey()),
+					part.getValue()));
 	}
 
 	private static boolean runsNode(@Nullable ContainerEntry container) {
@@ -149,7 +142,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	 */
 	@Nullable Found find(MoveOrder order) {
 		List<Found> found = !List.of(MoveOrder.PROJECT, "name").contains(order.kind()) ? List.of()
-				: projects(order.name()::equals).stream()
+				: subjectsOf(this.directory.named(order.name())).stream()
 					.filter((one) -> order.owner() == null || order.owner().equals(one.subject().owner()))
 					.toList();
 		if (found.isEmpty() && !order.kind().equals(MoveOrder.PROJECT)) {
@@ -162,9 +155,9 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 
 	/** Finds a subject again, unless it is gone. */
 	Optional<Found> find(BackupSubject subject) {
-		return (subject.kind().equals(MoveOrder.PROJECT)
-				? projectsOf(new ProjectName(subject.owner(), subject.name()).key())
-				: others(subject.kind(), subject.name()).stream())
+		return (subject.kind().equals(MoveOrder.PROJECT) ? subjectsOf(this.directory.find(subject.project()))
+				: others(subject.kind(), subject.name()))
+			.stream()
 			.filter((one) -> one.subject().equals(subject))
 			.findFirst();
 	}
@@ -175,10 +168,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	 */
 	@Nullable String daemonOf(BackupSubject subject) {
 		List<NodeName> nodes = !subject.kind().equals(MoveOrder.PROJECT) ? List.of()
-				: this.containers.byProject(new ProjectName(subject.owner(), subject.name()).key())
-					.stream()
-					.map(ContainerEntry::node)
-					.toList();
+				: this.containers.byProject(subject.project().key()).stream().map(ContainerEntry::node).toList();
 		return this.cluster.nodes()
 			.stream()
 			.filter((node) -> nodes.contains(node.name()))
@@ -208,7 +198,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 		Map<NodeName, JsonNode> volumes = ask(DockerPath.of("volumes"), context);
 		Map<NodeName, JsonNode> rows = ask(DockerPath.of("containers", "json").with("all", 1), context);
 		Set<String> shared = new HashSet<>();
-		List<ProjectId> withJobs = this.catalog.withOnlyJobs();
+		List<ProjectEntry> active = this.directory.all().stream().filter(ProjectEntry::isActive).toList();
 		for (Node node : registeredNodes()) {
 			JsonNode listed = volumes.get(node.name());
 			JsonNode mounting = rows.get(node.name());
@@ -230,7 +220,7 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			taken.addAll(leftVolumes(node.name(), ContainerSummary.allOf(mounting)));
 			VolumeDetails.allOf(listed)
 				.stream()
-				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume, node.name(), withJobs)
+				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume, node.name(), active)
 						&& (!HostVolumes.isShared(volume)
 								|| shared.add(volume.name() + " " + VolumeStorage.of(volume.json()))))
 				.map(VolumeDetails::name)
@@ -268,13 +258,14 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 			.anyMatch((path) -> !HostPaths.isOfHost(path) && !HostPaths.isOfSystem(path));
 	}
 
-	private boolean isOutside(VolumeDetails volume, NodeName host, List<ProjectId> withJobs) {
-		String project = volume.label(Labels.PROJECT);
-		String indexed = new ProjectName(volume.owner(), project).key();
+	private static boolean isOutside(VolumeDetails volume, NodeName host, List<ProjectEntry> active) {
+		ProjectName project = new ProjectName(volume.owner(), volume.label(Labels.PROJECT));
+		// without containers, the backup of a project asks only its home
 		return OF_NODES.stream().noneMatch(volume::hasLabel) && !HostVolumes.hasProjectFiles(volume)
 				&& !volume.option("type").equals("tmpfs")
-				&& (project.isEmpty() || (this.containers.byProject(indexed).isEmpty() && withJobs.stream()
-					.noneMatch((one) -> one.projectName().key().equals(indexed) && one.node().equals(host.value()))));
+				&& active.stream()
+					.noneMatch((one) -> one.id().projectName().equals(project)
+							&& (!one.containers().isEmpty() || one.id().home().equals(host)));
 	}
 
 	private Map<NodeName, JsonNode> ask(DockerPath path, RequestContext context) {

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.backups.plan.RestoreRefusals;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
@@ -33,8 +34,8 @@ import tools.jackson.databind.JsonNode;
  * Makes this host the home of a project that a restore brings back, and starts it. Only
  * administrators reach it.
  */
-public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectStarts starter, ProjectFiles files,
-		ProjectStore store, SavedProjectReader reader) {
+public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectDirectory directory, ProjectStarts starter,
+		ProjectFiles files, ProjectStore store, SavedProjectReader reader) {
 
 	/**
 	 * Finds the home that a project has now.
@@ -128,7 +129,7 @@ public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectStar
 	 * project has them in its folder.
 	 */
 	void adopt(SavedProject saved, Consumer<String> warn) {
-		if (!this.catalog.otherHomes(this.reader.idOf(saved)).isEmpty()
+		if (!Set.of(this.self).containsAll(this.directory.homesOfData(this.reader.idOf(saved).projectName()))
 				|| (!moveHere(saved) && saved.layout().hasFilesOnHost())) {
 			return;
 		}

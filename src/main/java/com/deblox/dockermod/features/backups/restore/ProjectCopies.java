@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
@@ -18,7 +19,7 @@ import com.deblox.dockermod.features.backups.plan.RestoreRequest;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
 import com.deblox.dockermod.features.compose.IsolatedModel;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.ProjectEraser;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -29,7 +30,7 @@ import com.deblox.dockermod.features.secrets.SecretStore;
 
 /** Plans the restore of a project under another name, and gives that copy its secrets. */
 public record ProjectCopies(DataHosts hosts, ResourceIndex resources, SecretStore store, RestoreSecrets secrets,
-		ProjectAdoption projects, SavedProjectReader reader, ProjectCatalog catalog) {
+		ProjectAdoption projects, SavedProjectReader reader, ProjectEraser eraser) {
 
 	/** Plans the copy, and changes nothing. */
 	ProjectCopy plan(RestoreRequest request, Consumer<String> warn, RequestContext context) {
@@ -81,7 +82,7 @@ public record ProjectCopies(DataHosts hosts, ResourceIndex resources, SecretStor
 	 */
 	void prepare(ProjectCopy copy, RestoreRun run) {
 		run.unpacked().regroup(copy.trees());
-		this.catalog.forget(copy.name(), copy.original().owner());
+		this.eraser.forgetDeploys(new ProjectName(copy.original().owner(), copy.name()));
 		shareSecrets(copy, run.context().caller(), run.report()::warn);
 	}
 

@@ -27,6 +27,7 @@ import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.backups.databases.DatabaseCopy;
 import com.deblox.dockermod.features.backups.databases.DumpPlan;
@@ -66,9 +67,10 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps, List<DatabaseCopy> copies,
 		List<String> unsaved) {
 
-	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files) {
+	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files,
+			ProjectDirectory directory) {
 		List<String> errors = new ArrayList<>();
-		MoveSelection all = MoveSelection.ofBackup(self, order).checkFound(self, files);
+		MoveSelection all = MoveSelection.ofBackup(self, order).checkFound(self, directory);
 		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> BackupLabels.read(Labels.BACKUP_LEAVE, one, self),
 				new ForeignDatabases(all, self).find(), errors::add);
 		MoveSelection selection = left.rest();
@@ -220,7 +222,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 	/** Returns what a backup holds: the subject's project, and what it stops. */
 	List<HoldScope> scopes(HoldScopes scopes, List<ContainerDetails> toStop) {
 		Stream<HoldScope> subject = this.selection.containers().isEmpty()
-				? volumes().flatMap((volume) -> scopes.of(scopes.nodes().self(), volume))
+				? volumes().flatMap((volume) -> scopes.of(scopes.homes().nodes().self(), volume))
 				: scopes.of(this.selection.containers()).stream();
 		return Stream.concat(subject.filter((one) -> one.type() == HoldScope.Type.PROJECT), scopes.of(toStop).stream())
 			.distinct()

@@ -9,6 +9,7 @@ import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
@@ -17,11 +18,12 @@ import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.moves.MoveOrder;
 
 /** Plans this host's part of a backup, and changes nothing. */
-public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog catalog, Holds holds, HoldScopes scopes,
-		PlacementProperties placement, BackupImages images) {
+public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog catalog, ProjectDirectory directory,
+		Holds holds, HoldScopes scopes, PlacementProperties placement, BackupImages images) {
 
 	public BackupPlan plan(MoveOrder order, boolean withDumps) {
-		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, withDumps, this.projects, this.catalog);
+		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, withDumps, this.projects, this.catalog,
+				this.directory);
 	}
 
 	/**

@@ -293,7 +293,7 @@ public final class Backups {
 		MoveOrder subject = found.getFirst().order();
 		if (subject.kind().equals(MoveOrder.PROJECT)
 				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)
-				&& !found.getFirst().hasOnlyJobs()) {
+				&& found.getFirst().expectsContainers()) {
 			errors.add(MoveSelection.withoutContainers(subject.name()));
 		}
 		for (TaskMount mount : this.expected.findUnsavedOfTasks(subject, plans)) {

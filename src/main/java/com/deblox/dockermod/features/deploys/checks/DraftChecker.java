@@ -42,7 +42,6 @@ import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
-import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -214,27 +213,6 @@ public final class DraftChecker {
 		}
 	}
 
-	/** Loads the model of one service, whatever its profile is. */
-	public ComposeModel readService(ProjectId project, ProjectLayout layout, Map<String, String> texts, String service,
-			RequestContext context) throws IOException, InterruptedException {
-		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = loader(workspace, project, layout, context);
-			ComposeModel all = loader.load(texts, Set.of(), this.files.mounted(project));
-			if (loader.unusable().containsKey(service)) {
-				throw BadRequests
-					.badRequest("The service " + service + " cannot be run: " + loader.unusable().get(service));
-			}
-			Set<String> names = new TreeSet<>(all.services().keySet());
-			names.addAll(all.tasks().keySet());
-			if (!names.contains(service)) {
-				throw new EngineException(ErrorCode.NOT_FOUND, null,
-						"The deployed version of " + project.name() + " has no service " + BadRequests.shown(service)
-								+ ": deploy it, or name one of " + String.join(", ", names));
-			}
-			return all.tasks().getOrDefault(service, all).only(service);
-		}
-	}
-
 	/** Lets compose read some files, with placeholders for some secrets. */
 	public ObjectNode parse(ProjectId project, ProjectLayout layout, Map<String, String> texts,
 			Map<String, Secret> secrets, RequestContext context) throws IOException, InterruptedException {
@@ -244,7 +222,7 @@ public final class DraftChecker {
 		}
 	}
 
-	private ModelLoader loader(Workspace workspace, ProjectId project, ProjectLayout layout, RequestContext context) {
+	ModelLoader loader(Workspace workspace, ProjectId project, ProjectLayout layout, RequestContext context) {
 		return new ModelLoader(this.program, workspace, project, layout, this.hosts,
 				this.secrets.of(project.owner(), project.name()), context.caller());
 	}

@@ -88,7 +88,7 @@ public final class ProjectContainers {
 					.anyMatch((labels) -> (labels.has(Labels.FAILOVER)
 							&& former.layout().equals(ProjectLayout.ofLabels(labels)))
 							|| (labels.path(Labels.HOME).asString("").equals(former.project().node())
-									&& !this.places.isKnown(new NodeName(former.project().node()))));
+									&& !this.places.directory().isKnown(former.project().home())));
 	}
 
 	/** Asks the daemons, and returns the containers by service, the newest first. */
@@ -127,7 +127,7 @@ public final class ProjectContainers {
 	 */
 	public List<ContainerSummary> listAlsoOn(Stream<NodeName> hosts, ProjectId project, RequestContext context,
 			Consumer<NodeName> skipped) {
-		return list(Stream.concat(this.places.nodesOf(project, context).stream(), hosts.filter(this.places::isKnown))
+		return list(Stream.concat(this.places.nodesOf(project, context).stream(), hosts.filter(this.places::isListed))
 			.distinct()
 			.toList(), project, context, skipped).values().stream().flatMap(List::stream).toList();
 	}

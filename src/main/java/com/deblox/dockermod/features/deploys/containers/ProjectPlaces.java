@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -20,23 +19,25 @@ import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ProjectHomes;
-import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 
 /**
- * Tells from the index where the compose projects of a client are, and asks no daemon.
+ * Tells what a client's compose would find under the name of a project, and where it
+ * runs. Compose sees the containers of all owners that the client may use. It asks no
+ * daemon.
  */
-public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex resources, ProjectHomes heirs,
-		PlaceClaims claims) {
+public record ProjectPlaces(Cluster cluster, ProjectDirectory directory, PlaceClaims claims) {
+
+	private Stream<ProjectEntry> seen(String name, Caller caller) {
+		return this.directory.named(name).stream().filter((entry) -> caller.owns(entry.id().owner()));
+	}
 
 	private Stream<ContainerEntry> indexed(String name, Caller caller) {
-		return this.index.all()
-			.stream()
-			.filter((entry) -> name.equals(entry.labels().get(Labels.PROJECT)) && caller.owns(entry.owner()));
+		return seen(name, caller).flatMap((entry) -> entry.containers().stream());
 	}
 
 	/** Returns the names of the containers of a project, sorted. */
@@ -45,44 +46,19 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	}
 
 	public Stream<ContainerEntry> entries(ProjectId project, Caller caller) {
-		return indexed(project.name(), caller).filter((entry) -> homeOf(entry).equals(project.node()));
+		return seen(project.name(), caller).filter((entry) -> entry.id().node().equals(project.node()))
+			.flatMap((entry) -> entry.containers().stream());
 	}
 
-	/**
-	 * Returns the home of the containers that a project has on a host, or else that host.
-	 */
-	public String homeOfPart(String name, NodeName host) {
-		return indexed(name, RequestContext.ofNode().caller()).filter((entry) -> entry.node().equals(host))
-			.map(this::homeOf)
-			.findFirst()
-			.orElse(host.value());
-	}
-
-	/** Returns the project of a container that compose has created. */
+	/** Returns the project of a container that compose has created, on any host. */
 	ProjectId projectOf(ContainerDetails container) {
-		return new ProjectId(container.label(Labels.PROJECT), container.owner(),
-				this.index.byId(container.id())
-					.stream()
-					.map(this::homeOf)
-					.findFirst()
-					.orElse(this.cluster.self().value()));
-	}
-
-	/** Returns the other homes at which a project's name has containers or volumes. */
-	public Set<String> otherHomes(ProjectId project) {
-		String name = project.projectName().key();
-		return Stream
-			.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream().filter(this::isKnown))
-			.map(NodeName::value)
-			.filter((node) -> !node.equals(project.node()))
-			.collect(Collectors.toSet());
-	}
-
-	/** Whether an owner has containers, volumes or networks of a project. */
-	public boolean exists(String name, String owner) {
-		String project = ProjectName.of(owner, name).key();
-		return !this.index.homes(project).isEmpty() || !this.resources.nodesOfVolumes(project).isEmpty()
-				|| !this.resources.nodesOfNetworks(project).isEmpty();
+		ProjectName name = new ProjectName(container.owner(), container.label(Labels.PROJECT));
+		return this.directory.find(name)
+			.stream()
+			.filter((entry) -> entry.containers().stream().anyMatch((one) -> one.id().equals(container.id())))
+			.map(ProjectEntry::id)
+			.findFirst()
+			.orElseGet(() -> ProjectId.at(name, self()));
 	}
 
 	boolean isPartlyUnavailable(ProjectId project, RequestContext context) {
@@ -90,30 +66,21 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 			.anyMatch(unavailableHosts()::contains);
 	}
 
-	/** Returns the homes of the projects with a name, sorted. */
-	public List<String> homes(String name, Caller caller) {
-		String project = ProjectName.of(caller.ownerOfNew(null), name).key();
-		Set<String> homes = indexed(name, caller).map(this::homeOf).collect(Collectors.toCollection(TreeSet::new));
-		this.resources.nodesOfVolumes(project)
-			.stream()
-			.filter(this::isKnown)
-			.forEach((node) -> homes.add(node.value()));
-		if (homes.isEmpty()) {
-			this.resources.nodesOfNetworks(project).forEach((node) -> homes.add(node.value()));
-		}
-		NodeName claimed = homes.isEmpty() ? this.claims.find(PlaceClaims.Kind.PROJECT, project) : null;
-		return (claimed != null) ? List.of(claimed.value()) : List.copyOf(homes);
-	}
-
 	/**
-	 * Returns the home of a container, or its successor if the label names a node that
-	 * was renamed or is gone for good.
+	 * Returns the homes of the projects with a name, sorted. A new one can have a claim.
 	 */
-	private String homeOf(ContainerEntry entry) {
-		return (isKnown(entry.home()) ? entry.home() : this.heirs.successorOf(entry)).value();
+	public List<String> homes(String name, Caller caller) {
+		ProjectName own = new ProjectName(ProjectId.ownerOf(caller), name);
+		Set<NodeName> homes = new TreeSet<>(this.directory.homesOfData(own));
+		indexed(name, caller).map(this.directory::homeOf).forEach(homes::add);
+		if (homes.isEmpty()) {
+			homes.addAll(this.directory.homesOf(own));
+		}
+		NodeName claimed = homes.isEmpty() ? this.claims.find(PlaceClaims.Kind.PROJECT, own.key()) : null;
+		return ((claimed != null) ? Stream.of(claimed) : homes.stream()).map(NodeName::value).toList();
 	}
 
-	boolean isKnown(NodeName name) {
+	boolean isListed(NodeName name) {
 		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(name));
 	}
 
@@ -136,7 +103,8 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 			.findFirst()
 			.ifPresent((owner) -> {
 				throw new EngineException(ErrorCode.CONFLICT, null, owner + " has a project " + project.name()
-						+ ", and compose would change its containers: choose another name, or change them in the list of containers");
+						+ ", and compose would change its containers: choose another name, or name that project with --owner "
+						+ owner);
 			});
 
 		if (!homes.isEmpty() && !homes.contains(project.node())) {
@@ -156,8 +124,8 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	 */
 	public NodeName runnerOf(ProjectId project, Caller caller) {
 		Node home = this.cluster.node(project.node());
-		boolean avoidsHome = home.disk() != null && home.disk().isExhausted() && indexed(project.name(), caller)
-			.anyMatch((entry) -> homeOf(entry).equals(project.node()) && !entry.node().equals(home.name()));
+		boolean avoidsHome = home.disk() != null && home.disk().isExhausted()
+				&& entries(project, caller).anyMatch((entry) -> !entry.node().equals(home.name()));
 		return avoidsHome ? findSubstitute().filter(Node::hasRoom).map(Node::name).orElseGet(() -> readerOf(project))
 				: readerOf(project);
 	}
@@ -187,9 +155,9 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	 * Returns the owner of a project, and those to whom its labels have given containers.
 	 */
 	public Stream<String> owners(ProjectId project, Caller caller) {
-		return Stream.concat(Stream.of(project.owner()),
-				indexed(project.name(), caller).filter((entry) -> homeOf(entry).equals(project.node()))
-					.map((entry) -> ProjectName.ownerOfLabel(entry.owner())))
+		return Stream
+			.concat(Stream.of(project.owner()),
+					entries(project, caller).map((entry) -> ProjectName.ownerOfLabel(entry.owner())))
 			.distinct();
 	}
 
@@ -199,20 +167,9 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 			.anyMatch((node) -> node.name().equals(host) && node.state() == NodeState.UP);
 	}
 
-	/** Returns the name and the home of each project that a client has containers of. */
-	public Stream<List<String>> projects(Caller caller) {
-		return this.index.all()
-			.stream()
-			.filter((entry) -> !entry.project().isEmpty()
-					&& (caller.isAdmin() ? entry.owner() == null : caller.owns(entry.owner())))
-			.map((entry) -> List.of(entry.labels().getOrDefault(Labels.PROJECT, ""), homeOf(entry)))
-			.distinct();
-	}
-
 	List<NodeName> nodesOf(ProjectId project, RequestContext context) {
-		return Stream.concat(Stream.of(this.cluster.self()),
-				indexed(project.name(), context.caller()).filter((entry) -> homeOf(entry).equals(project.node()))
-					.map(ContainerEntry::node))
+		return Stream
+			.concat(Stream.of(this.cluster.self()), entries(project, context.caller()).map(ContainerEntry::node))
 			.distinct()
 			.toList();
 	}

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys.extensions;
 
-import java.util.List;
-
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +13,8 @@ public interface LastBackups {
 	/** Returns {@code null} if the cluster knows of no backup of a project. */
 	@Nullable Last of(ProjectId project);
 
-	/** Lists the projects of all users and groups that have containers. */
-	List<OfUser> ofUsers();
-
-	/** The project of a user or a group, which only administrators can back up. */
-	@JsonInclude(JsonInclude.Include.NON_NULL)
-	public record OfUser(String name, String owner, String dockerInstance, @Nullable Last backup) {
-	}
+	/** Whether a project is the copy with which the nightly backup tries a restore. */
+	boolean isCopy(ProjectName project);
 
 	/**
 	 * The last backups of a project.

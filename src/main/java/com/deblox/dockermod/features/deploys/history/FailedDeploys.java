@@ -34,9 +34,8 @@ public final class FailedDeploys implements ProblemSource {
 		ProjectId project = deploy.project();
 		return Problem.of(Problem.Kind.DEPLOY_FAILED, project.home(), project.name() + " on " + project.node(),
 				project.owner(), Instant.ofEpochMilli(deploy.began()),
-				"'dockermod history -p " + project.name() + " " + deploy.number() + "' "
-						+ (project.owner().isEmpty() ? "says" : "tells its owner " + project.owner())
-						+ " why, and which version runs",
+				"'dockermod history -p " + project.projectName().asArguments() + " " + deploy.number()
+						+ "' says why, and which version runs",
 				failure.error());
 	}
 

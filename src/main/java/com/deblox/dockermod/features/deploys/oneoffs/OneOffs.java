@@ -116,8 +116,11 @@ public final class OneOffs {
 		return Map.of("dockerInstance", runner.value());
 	}
 
-	/** Creates the container, and returns the lines of {@link OneOffContainers#open}. */
-	public EngineResponse open(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica,
+	/**
+	 * Creates the container, and returns the lines of {@link OneOffContainers#open}.
+	 * @param by the name for its record
+	 */
+	public EngineResponse open(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica, String by,
 			RequestContext context) {
 		Function<String, EngineResponse> create = (name) -> (replica == null)
 				? openTask(project, name, command, context)
@@ -129,8 +132,8 @@ public final class OneOffs {
 		}
 		// a wrong name must leave no record
 		preview(project, command, replica, context);
-		return this.records.start(project, command.service(), new RunRecord.Cause(context.caller().name(), 0, 0, 0),
-				this.cluster.self(), create);
+		return this.records.start(project, command.service(), new RunRecord.Cause(by, 0, 0, 0), this.cluster.self(),
+				create);
 	}
 
 	/** Starts the own command of a service, detached. A failure is also in its record. */
@@ -159,7 +162,9 @@ public final class OneOffs {
 	}
 
 	private NodeName runnerOf(ProjectId project, RequestContext context) {
-		Node runner = this.cluster.node(this.places.runnerOf(project, context.caller()).value());
+		Node runner = this.cluster.node((this.places.directory().isHomeGone(project) ? this.cluster.self()
+				: this.places.runnerOf(project, context.caller()))
+			.value());
 		runner.require(Capability.TASKS, "cannot run a service that has no container");
 		return runner.name();
 	}

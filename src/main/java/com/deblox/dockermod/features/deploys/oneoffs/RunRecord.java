@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Locale;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -25,13 +26,13 @@ import org.springframework.modulith.NamedInterface;
 public record RunRecord(ProjectId project, String service, String name, long number, Cause cause, long started,
 		String node, String containerId, @Nullable Result result, long changed) implements DurableMap.Value {
 
-	static String prefixOf(ProjectId project) {
+	static String prefixOf(ProjectName project) {
 		return project.owner() + "/" + project.name() + "/";
 	}
 
 	@Override
 	public String key() {
-		return prefixOf(this.project) + this.name;
+		return prefixOf(this.project.projectName()) + this.name;
 	}
 
 	public State state() {

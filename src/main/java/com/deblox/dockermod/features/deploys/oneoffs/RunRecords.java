@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
@@ -78,7 +79,7 @@ public final class RunRecords implements ProjectRecords {
 	 * Returns the runs of a project, also those at its former homes, the newest first.
 	 */
 	public List<RunRecord> of(ProjectId project) {
-		return below(RunRecord.prefixOf(project)).stream()
+		return below(RunRecord.prefixOf(project.projectName())).stream()
 			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN && (run.project().equals(project)
 					|| !this.isDeployed.test(run.project()) || !this.isDeployed.test(project)))
 			.sorted(Comparator.comparingLong(RunRecord::started).reversed())
@@ -93,7 +94,7 @@ public final class RunRecords implements ProjectRecords {
 	}
 
 	Optional<RunRecord> find(ProjectId project, String name) {
-		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project) + name));
+		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project.projectName()) + name));
 	}
 
 	/**
@@ -167,7 +168,7 @@ public final class RunRecords implements ProjectRecords {
 	}
 
 	@Override
-	public void purge(ProjectId project) {
+	public void forget(ProjectName project) {
 		RunRecord.Result forgotten = new RunRecord.Result(RunRecord.State.FORGOTTEN, this.clock.millis(), null, "");
 		// twice, to outrank the end that a host may be writing
 		List.copyOf(below(RunRecord.prefixOf(project))).forEach((run) -> put(run.ended(forgotten).ended(forgotten)));

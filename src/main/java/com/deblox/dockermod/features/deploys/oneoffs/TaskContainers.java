@@ -16,6 +16,7 @@ import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
+import com.deblox.dockermod.features.deploys.checks.TaskModels;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
@@ -32,7 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
  * files and the image of the last deploy. The placement chooses its host.
  */
 record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes volumes, DraftChecker checker,
-		DeployImages images, ProjectContainers containers, ComposeCalls compose, DatabaseGuard guard) {
+		TaskModels models, DeployImages images, ProjectContainers containers, ComposeCalls compose,
+		DatabaseGuard guard) {
 
 	private static final String SERVICE = "service:";
 
@@ -41,7 +43,7 @@ record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes vol
 			throws IOException, InterruptedException {
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
 		if (last != null) {
-			ComposeModel model = this.checker.readService(project, last.layout(), last.files(), service, context);
+			ComposeModel model = this.models.readService(project, last.layout(), last.files(), service, context);
 			Deploy.Image image = last.images().get(service);
 			if (image != null) {
 				model.setImages(Map.of(service, this.images.pin(last, image, context)));
@@ -57,7 +59,7 @@ record TaskContainers(DeployHistory history, ProjectFiles files, FileVolumes vol
 							+ " on an available host: deploy it"
 							+ (others.isEmpty() ? "" : ", or name one of " + String.join(", ", others)));
 		}
-		return this.checker.readService(project, stored.layout(), stored.files(), service, context);
+		return this.models.readService(project, stored.layout(), stored.files(), service, context);
 	}
 
 	Created create(ProjectId project, String name, OneOffCommand command, RequestContext context)

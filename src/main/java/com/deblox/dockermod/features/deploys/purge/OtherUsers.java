@@ -8,10 +8,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.features.deploys.containers.ImageRemoval;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -23,20 +25,24 @@ import org.jspecify.annotations.Nullable;
  * see, and returns {@code null} if nobody else needs it.
  *
  * @param projects the stored files of the other projects that could use it
+ * @param tasks those of all other projects
  */
-record OtherUsers(List<HostObjects> hosts, List<StoredProject> projects, Caller caller) {
+record OtherUsers(List<HostObjects> hosts, List<StoredProject> projects, List<TaskNeeds> tasks, Caller caller) {
 
 	@Nullable String ofVolume(VolumeDetails volume, HostObjects host) {
 		return findContainer(HostVolumes.isShared(volume) ? this.hosts : List.of(host),
 				(row) -> row.volumes().anyMatch(volume.name()::equals))
+			.or(() -> findTask((task) -> task.needsVolume(volume.name(), volume.owner())))
 			.or(() -> findInFiles(volume.name()))
 			.orElse(null);
 	}
 
 	/** The proxy of an ingress host leaves a network by itself. */
-	@Nullable String ofNetwork(String name) {
+	@Nullable String ofNetwork(NetworkDetails network) {
+		String name = network.name();
 		return findContainer(this.hosts,
 				(row) -> !row.hasLabel(Labels.INGRESS) && row.networks().anyMatch(name::equals))
+			.or(() -> findTask((task) -> task.needsNetwork(name, network.owner())))
 			.or(() -> findInFiles(name))
 			.orElse(null);
 	}
@@ -57,6 +63,10 @@ record OtherUsers(List<HostObjects> hosts, List<StoredProject> projects, Caller 
 			.findFirst()
 			.map((row) -> (this.caller.owns(row.label(Caller.OWNER)) ? "the container " + row.name()
 					: "another container") + " uses it");
+	}
+
+	private Optional<String> findTask(Predicate<TaskNeeds> needs) {
+		return this.tasks.stream().filter(needs).findFirst().map((task) -> task.explain(this.caller));
 	}
 
 	/**

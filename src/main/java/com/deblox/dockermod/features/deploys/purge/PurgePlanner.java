@@ -5,13 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -20,10 +18,8 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ResourceEntry;
-import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -43,9 +39,9 @@ import com.deblox.dockermod.features.secrets.SecretStore;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Asks all daemons and stores for the parts of a project, at its home. */
-public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, ResourceIndex resources,
-		ProjectPlaces places, ProjectStore store, ProjectFiles files, DeployHistory history, HistoryImages images,
-		SecretStore secrets, KeptLogs logs) {
+public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory directory, ProjectPlaces places,
+		ProjectStore store, ProjectFiles files, DeployHistory history, HistoryImages images, SecretStore secrets,
+		KeptLogs logs) {
 
 	/**
 	 * Plans a purge, or refuses it.
@@ -55,14 +51,14 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 			RequestContext context) {
 		List<ProjectId> known = findRecords(project);
 		List<ProjectId> records = known.stream()
-			.filter((one) -> one.equals(project) || this.nodes.find(new NodeName(one.node())) == null)
+			.filter((one) -> one.equals(project) || !this.directory.isKnown(one.home()))
 			.toList();
 		boolean isAlone = this.places.homes(project.name(), context.caller()).size() <= 1;
 		boolean isLast = isAlone && known.equals(records);
 		Set<String> owners = this.places.owners(project, context.caller()).collect(Collectors.toSet());
 		List<HostObjects> hosts = findHosts(project).stream()
 			.map((host) -> HostObjects.read(this.hosts.open(host, context.privileged()), project.name(), owners,
-					(row) -> isAlone || homeOf(row, host).equals(project.node())))
+					(row) -> isAlone || this.directory.homeOf(host, row).equals(project.home())))
 			.toList();
 		checkIdle(project, hosts);
 		OtherUsers others = new OtherUsers(hosts,
@@ -71,7 +67,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 					.flatMap((owner) -> this.store.of(owner).stream())
 					.filter((stored) -> !records.contains(stored.project()))
 					.toList(),
-				context.caller());
+				this.directory.needs((other) -> !records.contains(other)), context.caller());
 		PurgedVolumes volumes = new PurgedVolumes(project.name(), owners, findAnonymous(records),
 				SingletonSupplier.of(external)::obtain, others, removesVolumes,
 				this.store.find(project) == null && hosts.stream().allMatch((host) -> host.own().isEmpty()));
@@ -80,9 +76,8 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 			host.own()
 				.forEach((row) -> items.add(new Item(Kind.CONTAINER, row.name(), host.node().value(), null, row.id())));
 			host.networks()
-				.forEach((network) -> items
-					.add(new Item(Kind.NETWORK, network.name(), "", others.ofNetwork(network.name()))));
-			volumes.on(host, (volume) -> isAlone || homeOf(volume, host.node()).equals(project.node()))
+				.forEach((network) -> items.add(new Item(Kind.NETWORK, network.name(), "", others.ofNetwork(network))));
+			volumes.on(host, (volume) -> isAlone || this.directory.homeOf(host.node(), volume).equals(project.home()))
 				.forEach(items::add);
 		}
 		List<Deploy.Image> unused = addImages(records, others, items);
@@ -112,10 +107,11 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 	/** Returns a project, and those of its name and owner with files or deploys. */
 	private List<ProjectId> findRecords(ProjectId project) {
 		return Stream
-			.of(Stream.of(project), this.store.of(project.owner()).stream().map(StoredProject::project),
-					this.history.withFailed().map(Deploy::project))
-			.flatMap(Function.identity())
-			.filter((one) -> one.name().equals(project.name()) && one.owner().equals(project.owner()))
+			.concat(Stream.of(project),
+					this.directory.find(project.projectName())
+						.stream()
+						.filter(ProjectEntry::hasRecords)
+						.map(ProjectEntry::id))
 			.distinct()
 			.toList();
 	}
@@ -155,16 +151,6 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ContainerIndex index, R
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"A restore of " + project.name() + " has not ended: 'dockermod problems' says what it needs");
 		}
-	}
-
-	private String homeOf(ContainerSummary container, NodeName host) {
-		ContainerEntry entry = this.index.on(host, container.id());
-		return ((entry != null) ? entry.home() : host).value();
-	}
-
-	private String homeOf(VolumeDetails volume, NodeName host) {
-		ResourceEntry entry = this.resources.volume(volume.name(), host);
-		return ((entry != null) ? entry.home() : host).value();
 	}
 
 	private Set<String> findAnonymous(List<ProjectId> records) {

@@ -1,8 +1,5 @@
 package com.deblox.dockermod.features.deploys.request;
 
-import java.util.List;
-
-import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -19,10 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record DeployCall(ProjectId project, Source source, byte @Nullable [] body, @Nullable String turn,
 		@Nullable String author, RequestContext context) {
 
-	/** A personal token has a verified name, and nobody may put another one beside it. */
 	public DeployCall {
-		boolean isShared = List.of(Caller.TOKEN.name(), Caller.LOCAL.name()).contains(context.caller().name());
-		author = (author == null || author.isBlank() || !isShared) ? null
+		author = (author == null || author.isBlank()) ? null
 				: author.strip().replaceAll("[\\p{C}\\p{Z}()]", " ").replaceFirst("(.{64}).+", "$1");
 	}
 

@@ -23,9 +23,10 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectScene;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
@@ -53,7 +54,7 @@ class BackupRecordsTests {
 
 	private final ResourceIndex resources = mock();
 
-	private final ProjectCatalog catalog = mock();
+	private final ProjectScene records = new ProjectScene();
 
 	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
 
@@ -72,7 +73,7 @@ class BackupRecordsTests {
 
 	@Test
 	void failureOfAProjectWithOnlyJobsIsMissingToo() {
-		given(this.catalog.withOnlyJobs()).willReturn(List.of(new ProjectId("shop", "ann", "b")));
+		this.records.deployJob(new ProjectId("shop", "ann", "b"), false);
 		recordsAt(0).note(SHOP, "the disk is full");
 		assertThat(recordsAt(1).problems()).extracting(Problem::output).containsExactly("the disk is full");
 	}
@@ -129,13 +130,13 @@ class BackupRecordsTests {
 	}
 
 	@Test
-	void projectsOfUsersAreListedWithTheirBackups() {
+	void backupOfAUsersProjectIsRecordedForItsOwner() {
 		add("site", "a", "a");
 		this.containers.add(new ContainerEntry("id", new NodeName("a"), List.of(), "image", "running",
 				Map.of(Labels.PROJECT, "shop", Caller.OWNER, "ann"), 1, List.of()));
 		recordsAt(0).note(SHOP, "");
-		assertThat(recordsAt(0).ofUsers()).containsExactly(new LastBackups.OfUser("shop", "ann", "a",
-				new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null)));
+		assertThat(recordsAt(0).of(new ProjectId("shop", "ann", "a")))
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null));
 	}
 
 	@Test
@@ -175,7 +176,8 @@ class BackupRecordsTests {
 		given(nodes.isGone(GONE)).willReturn(true);
 		ProjectHomes homes = new ProjectHomes(nodes, index, this.resources);
 		return new BackupRecords(this.map,
-				new BackupSubjects(this.cluster, index, this.resources, homes, mock(), this.catalog),
+				new BackupSubjects(this.cluster, index, this.resources, new ProjectDirectory(homes, this.records),
+						mock()),
 				Duration.ofHours(26),
 				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
 	}

@@ -1,8 +1,11 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.core.projects;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -19,13 +22,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class VolumePruneTests {
+class VolumePruneFilterTests {
 
 	private static final String ALL = "{\"all\":[\"true\"]}";
 
 	private static final Instant MOVE = Instant.parse("2026-03-01T10:00:00Z");
 
 	private final FakeEngine daemon = new FakeEngine("a");
+
+	private final ProjectScene scene = new ProjectScene();
 
 	@BeforeEach
 	void volumes() {
@@ -40,7 +45,7 @@ class VolumePruneTests {
 	}
 
 	@Test
-	void runWhenMoveIsRecentRemovesOnlyWhatElseADaemonWould() {
+	void pruneWhenMoveIsRecentRemovesOnlyWhatElseADaemonWould() {
 		JsonNode report = JsonMapper.shared()
 			.readTree(prune("", "{\"all\":[\"true\"],\"label!\":[\"keep\"]}", 23).readBody());
 		assertThat(changes()).containsExactly("DELETE volumes/free");
@@ -48,13 +53,13 @@ class VolumePruneTests {
 	}
 
 	@Test
-	void runWhenClientIsOldSparesTheVolumeWithoutTheFilterAll() {
+	void pruneWhenClientIsOldSparesTheVolumeWithoutTheFilterAll() {
 		prune("/v1.41", "{}", 1);
 		assertThat(changes()).containsExactlyInAnyOrder("DELETE volumes/free", "DELETE volumes/kept");
 	}
 
 	@Test
-	void runWhenNothingIsToSpareLeavesItToTheDaemon() {
+	void pruneWhenNothingIsToSpareLeavesItToTheDaemon() {
 		prune("", ALL, 25);
 		prune("", "{}", 1);
 		prune("", "{\"all\":[\"true\"],\"label\":[\"" + Labels.MOVED + "\"]}", 1);
@@ -62,8 +67,26 @@ class VolumePruneTests {
 	}
 
 	@Test
-	void runWhenFilterIsUnknownRemovesNothing() {
+	void pruneWhenFilterIsUnknownRemovesNothing() {
 		assertThat(prune("", "{\"all\":[\"true\"],\"until\":[\"1h\"]}", 1).status()).isEqualTo(400);
+		assertThat(changes()).isEmpty();
+	}
+
+	@Test
+	void pruneSparesWhatAJobNeeds() {
+		ProjectId shop = new ProjectId("shop", "", "b");
+		this.scene.deployJob(shop, false);
+		this.scene.needs.add(new TaskNeeds(shop, "report", Set.of("kept"), Set.of(), Set.of(), null));
+		prune("", ALL, 25);
+		assertThat(changes()).containsExactlyInAnyOrder("DELETE volumes/free", "DELETE volumes/old");
+	}
+
+	@Test
+	void pruneWhenTheNeedsOfAJobAreUnknownRemovesNothing() {
+		ProjectId shop = new ProjectId("shop", "", "b");
+		this.scene.deployJob(shop, false);
+		this.scene.needs.add(TaskNeeds.unknown(shop, "report", "compose is missing"));
+		prune("", ALL, 25);
 		assertThat(changes()).isEmpty();
 	}
 
@@ -71,8 +94,9 @@ class VolumePruneTests {
 		EngineRequest request = EngineRequest.of("POST",
 				DockerPath.parse(version + "/volumes/prune").with("filters", filters), RequestContext.ofNode(),
 				Deadline.in(Duration.ofSeconds(30)));
-		return new VolumePrune(new NodeName("a"), request, this.daemon)
-			.run(MOVE.plus(Duration.ofHours(hoursAfterMove)));
+		return new VolumePruneFilter(new NodeName("a"), this.scene.directory,
+				Clock.fixed(MOVE.plus(Duration.ofHours(hoursAfterMove)), ZoneOffset.UTC))
+			.execute(request, this.daemon);
 	}
 
 	private List<String> changes() {

@@ -1,0 +1,151 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.StoredProjects;
+import com.deblox.dockermod.core.projects.TaskNeeds;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.checks.TaskModels;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.secrets.SecretStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the directory of projects about the stored files and the history. Thread-safe.
+ */
+final class DeployedProjects implements StoredProjects {
+
+	private static final Logger logger = LoggerFactory.getLogger(DeployedProjects.class);
+
+	private final ProjectStore store;
+
+	private final DeployHistory history;
+
+	private final SecretStore secrets;
+
+	/** Resolved lazily, because it uses the directory. */
+	private final Supplier<TaskModels> reader;
+
+	private final Map<ProjectId, Known> known = new ConcurrentHashMap<>();
+
+	DeployedProjects(ProjectStore store, DeployHistory history, SecretStore secrets, Supplier<TaskModels> reader) {
+		this.store = store;
+		this.history = history;
+		this.secrets = secrets;
+		this.reader = reader;
+	}
+
+	@Override
+	public Stream<Records> select(Predicate<ProjectName> isWanted) {
+		Map<ProjectId, Files> files = this.store.withFiles()
+			.filter((stored) -> isWanted.test(stored.project().projectName()))
+			.collect(Collectors.toMap(StoredProject::project,
+					(stored) -> new Files(Instant.ofEpochMilli(stored.changed()), stored.by())));
+		Map<ProjectId, List<Deploy>> deploys = this.history.withFailed()
+			.filter((deploy) -> isWanted.test(deploy.project().projectName()))
+			.collect(Collectors.groupingBy(Deploy::project));
+		return Stream.concat(files.keySet().stream(), deploys.keySet().stream())
+			.distinct()
+			.map((project) -> new Records(project, files.get(project),
+					deploys.getOrDefault(project, List.of())
+						.stream()
+						.filter((deploy) -> deploy.state() == Deploy.State.DONE)
+						.max(Comparator.comparingLong(Deploy::number))
+						.map(DeployedProjects::describe)
+						.orElse(null)));
+	}
+
+	private static Version describe(Deploy last) {
+		Map<String, Schedule> jobs = Schedule.active(last.schedules());
+		boolean hasReplicas = !last.tasks().containsAll(last.images().keySet());
+		return new Version(Instant.ofEpochMilli(last.began()), last.tasks(), List.copyOf(jobs.keySet()),
+				jobs.values().stream().anyMatch(Schedule::standalone),
+				jobs.values().stream().allMatch(Schedule::failsOver), hasReplicas || !last.schedules().isEmpty());
+	}
+
+	/**
+	 * Only compose can resolve the names, so it reads the files as for a run. That also
+	 * serves the deploys of older nodes.
+	 */
+	@Override
+	public List<TaskNeeds> needsOf(ProjectId project) {
+		this.known.keySet().retainAll(this.history.all().map(Deploy::project).collect(Collectors.toSet()));
+		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
+		if (last == null) {
+			return List.of();
+		}
+		// a variable means a secret as soon as there is one of its name
+		List<Object> input = List.of(last.number(), last.began(),
+				this.secrets.of(project.owner(), project.name()).keySet().stream().toList());
+		Known before = this.known.get(project);
+		if (before != null && before.input().equals(input)) {
+			return before.needs();
+		}
+		Map<String, TaskNeeds> needs = new TreeMap<>();
+		String doubt = "compose cannot read that service";
+		try {
+			ComposeRuns
+				.unchecked(() -> this.reader.get()
+					.readTasks(last, ProjectStarts.asOwner(project.owner(), RequestContext.ofNode())))
+				.forEach((task, model) -> needs.put(task, needsOf(project, task, model)));
+		}
+		catch (EngineException ex) {
+			doubt = "this node cannot read its files: " + ex.getMessage();
+		}
+		if (needs.keySet().containsAll(last.tasks())) {
+			this.known.put(project, new Known(input, List.copyOf(needs.values())));
+		}
+		else {
+			logger.warn("All that the tasks of {} could use counts as used, because {}", project.projectName().key(),
+					doubt);
+			for (String task : last.tasks()) {
+				needs.putIfAbsent(task, TaskNeeds.unknown(project, task, doubt));
+			}
+		}
+		return List.copyOf(needs.values());
+	}
+
+	private static TaskNeeds needsOf(ProjectId project, String name, ComposeModel model) {
+		ComposeService service = model.service(name);
+		return new TaskNeeds(project, name,
+				service.mounts()
+					.filter((mount) -> mount.isVolume() && mount.hasSource())
+					.map((mount) -> model.volume(mount.source()).name())
+					.collect(Collectors.toUnmodifiableSet()),
+				Stream
+					.concat(service.networks()
+						.stream()
+						.map((key) -> ComposeText.of(model.entry("networks", key).path("name"))),
+							Stream.of(service.networkMode()))
+					.collect(Collectors.toUnmodifiableSet()),
+				Set.copyOf(model.secrets().versions(name).keySet()), null);
+	}
+
+	/** The needs of a deploy, and what they depend on. */
+	private record Known(List<Object> input, List<TaskNeeds> needs) {
+	}
+
+}

@@ -1,0 +1,81 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.StoredProjects;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the projects for a client. */
+record ProjectList(ProjectDirectory directory, ProjectPlaces places) {
+
+	/**
+	 * Lists those of a client and its groups, the newest first. Only an administrator's
+	 * complete list has {@code ofUsers}.
+	 * @param all whether to add those without stored files
+	 * @param owner the only owner of interest, as the client has typed it
+	 */
+	Answer of(boolean all, @Nullable String owner, LastBackups backups, Caller caller) {
+		String only = (owner != null) ? ProjectTargets.checked(owner, caller) : null;
+		Map<Boolean, List<Listed>> isOwn = this.directory.all()
+			.stream()
+			.filter((entry) -> caller.owns(entry.id().owner()) && (only == null || only.equals(entry.id().owner()))
+					&& (entry.files() != null || (all && entry.isActive())))
+			.sorted(ProjectEntry.NEWEST_FIRST)
+			.map((entry) -> describe(entry, backups, caller))
+			.collect(Collectors.partitioningBy((one) -> !caller.isAdmin() || only != null || one.owner().isEmpty()));
+		List<Listed> ofUsers = isOwn.getOrDefault(false, List.of())
+			.stream()
+			.filter((one) -> !backups.isCopy(new ProjectName(one.owner(), one.name())))
+			.toList();
+		return new Answer(isOwn.getOrDefault(true, List.of()),
+				(all && caller.isAdmin() && only == null) ? ofUsers : null, only);
+	}
+
+	private Listed describe(ProjectEntry entry, LastBackups backups, Caller caller) {
+		ProjectId project = entry.id();
+		StoredProjects.Files files = entry.files();
+		// a backup knows a project by the owner of its containers
+		Stream<String> owners = (files == null || !entry.containers().isEmpty() || !entry.expectsContainers())
+				? Stream.of(project.owner()) : this.places.owners(project, caller);
+		return new Listed(project.name(), project.owner(), project.node(),
+				(files != null) ? files.changed().toString() : "", (files != null) ? files.by() : "",
+				entry.isDeployed(), entry.jobs(),
+				owners.flatMap(
+						(owner) -> Stream.ofNullable(backups.of(new ProjectId(project.name(), owner, project.node()))))
+					.findFirst()
+					.orElse(null));
+	}
+
+	/**
+	 * The response.
+	 *
+	 * @param owner the one that the client has named. An older node ignores that
+	 * parameter
+	 */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Answer(List<Listed> projects, @Nullable List<Listed> ofUsers, @Nullable String owner) {
+	}
+
+	/**
+	 * A project at one home.
+	 *
+	 * @param changed the time at which somebody last applied its files, or an empty
+	 * string
+	 * @param by the name of this user
+	 */
+	record Listed(String name, String owner, String dockerInstance, String changed, String by, boolean deployed,
+			List<String> jobs, @JsonInclude(JsonInclude.Include.NON_NULL) LastBackups.@Nullable Last backup) {
+	}
+
+}
