@@ -19,6 +19,7 @@ import com.deblox.dockermod.cli.connection.NodeOptions;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.projects.ListedProjects;
 import com.deblox.dockermod.server.security.SignedTokens;
 import com.deblox.dockermod.server.security.TokenText;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,7 @@ public final class TokenCommand implements Runnable {
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		if (dryRun) {
 			new DryRun(this.parent).revoke(DockerPath.of("cluster", "tokens"), token, true);
+			reportJobs(token);
 			return ExitStatus.SUCCESS;
 		}
 		JsonNode response = this.parent.node().exchange("DELETE", DockerPath.of("cluster", "tokens", token), null);
@@ -138,7 +140,21 @@ public final class TokenCommand implements Runnable {
 		this.parent.out()
 			.printNow(token.contains(":") ? token + " is revoked."
 					: "All tokens that " + token + " got so far are revoked, of which " + revoked + " were known.");
+		reportJobs(token);
 		return ExitStatus.SUCCESS;
+	}
+
+	/** A job runs with the rights of its project's owner, and needs no token. */
+	private void reportJobs(String idOrName) {
+		try {
+			new ListedProjects(this.parent.node().get(ListedProjects.PATH)).describeJobsOf(idOrName.split(":", 2)[0])
+				.forEach(this.parent.err()::printNow);
+		}
+		catch (CommandException ex) {
+			// an administrator can have revoked the token of this very command
+			this.parent.err()
+				.printNow("The jobs of this person go on, if there are any: 'dockermod projects' lists the projects.");
+		}
 	}
 
 	@Command(description = "Gets a new token for your renewable one, and writes it into the token's file. If the token "

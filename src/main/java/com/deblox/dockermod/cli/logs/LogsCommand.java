@@ -10,12 +10,14 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MoveSubject;
 import com.deblox.dockermod.cli.containers.ProjectNames;
 import com.deblox.dockermod.cli.output.TextFormat;
+import com.deblox.dockermod.cli.projects.OwnedProjectOption;
 import com.deblox.dockermod.cli.projects.ProjectOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -134,7 +136,10 @@ public final class LogsCommand implements Callable<Integer> {
 		}
 		String project = this.project.resolve(this.parent.environment(),
 				this.containers.isEmpty() ? null : this.containers.getFirst());
-		DockerPath path = DockerPath.of("cluster", "projects", project, "deploys");
+		ProjectName named = ProjectName.ofKey(project);
+		String owner = ProjectName.labelOf(named.owner());
+		OwnedProjectOption.checkKnown(this.parent, owner);
+		DockerPath path = DockerPath.of("cluster", "projects", named.name(), "deploys").with("owner", owner);
 		JsonNode logs = this.parent.node()
 			.get(path.with("logs", this.parent.node().get(path).at("/deploys/0/number").asInt(0)))
 			.at("/deploys/0/replaced");

@@ -33,7 +33,7 @@ public final class HistoryCommand implements Runnable {
 	private @Nullable Integer number;
 
 	@Mixin
-	private ProjectOption project = new ProjectOption();
+	private OwnedProjectOption project = new OwnedProjectOption();
 
 	@Option(names = "--on", paramLabel = "NODE",
 			description = "The home of the project, if several nodes have the name")
@@ -48,8 +48,7 @@ public final class HistoryCommand implements Runnable {
 			throw new CommandException(ExitStatus.USAGE,
 					"--quiet and --format have an effect only on the list: leave them out");
 		}
-		JsonNode deploys = new ProjectRun(this.parent, this.project.resolve(this.parent.environment()))
-			.history(this.node, this.number);
+		JsonNode deploys = this.project.open(this.parent, null).history(this.node, this.number);
 		if (this.number != null) {
 			show(deploys, this.number, this.parent);
 		}

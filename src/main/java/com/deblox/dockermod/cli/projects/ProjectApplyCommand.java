@@ -79,7 +79,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 	public Integer call() {
 		Invocation command = this.projects.parent();
 		Map<String, String> given = readFiles();
-		JsonNode opened = this.projects.open(this.name, this.node);
+		JsonNode opened = this.projects.open(new ProjectRun(this.projects.parent(), this.name), this.node);
 		String home = text(opened, "dockerInstance");
 		CliJson.texts(opened, "warnings").forEach((warning) -> command.err().printNow("Warning: " + warning));
 		ObjectNode draft = draft(opened, given);

@@ -19,7 +19,6 @@ import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.Table;
 import com.deblox.dockermod.cli.output.TextFormat;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
@@ -39,26 +38,19 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 
 	private static final int RUNS_OF_SERVICE = 3;
 
-	/** Returns an entry for each home of the project, if the user can deploy it. */
-	List<JsonNode> findListed(@Nullable String home) {
-		if (!this.owner.isEmpty() && text(read(DockerPath.of("cluster", "me")), "role").equals("admin")) {
-			// the same name would mean the administrators' project
-			return List.of();
-		}
-		return read(DockerPath.of("cluster", "projects").with("all", 1)).path("projects")
-			.valueStream()
-			.filter((one) -> text(one, "name").equals(this.name)
-					&& (home == null || home.equals(text(one, "dockerInstance"))))
-			.toList();
+	/**
+	 * Returns the requests for an entry of the list of projects. An older node names no
+	 * owner.
+	 */
+	private ProjectRun runOf(JsonNode listed) {
+		return new ProjectRun(this.command, this.name, listed.path("owner").stringValue(null), null);
 	}
 
 	void printHome(JsonNode listed) {
 		LinePrinter out = this.command.out();
 		String home = text(listed, "dockerInstance");
 		out.print("Home:    " + home);
-		JsonNode deploys = read(
-				DockerPath.of("cluster", "projects", this.name, "deploys").with("node", home).with("all", true))
-			.path("deploys");
+		JsonNode deploys = read(runOf(listed).path("deploys", home).with("all", true)).path("deploys");
 		deploys.valueStream()
 			.filter((one) -> !one.path("failed").asBoolean(false))
 			.findFirst()
@@ -86,8 +78,7 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 
 	/** Prints the schedules, the runs that go on, and the last ones of each service. */
 	void printRuns(JsonNode listed) {
-		JsonNode answer = read(
-				DockerPath.of("cluster", "projects", this.name, "runs").with("node", text(listed, "dockerInstance")));
+		JsonNode answer = read(runOf(listed).path("runs", text(listed, "dockerInstance")));
 		print(answer.path("schedules")
 			.valueStream()
 			.map((one) -> List.of(text(one, "service"), text(one, "schedule"), text(one, "timezone"),
@@ -139,10 +130,12 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 				"NODE");
 	}
 
-	void printSecrets() {
-		print(read(DockerPath.of("cluster", "secrets").with("project", this.name)).path("secrets")
+	void printSecrets(JsonNode listed) {
+		String owner = listed.path("owner").asString(this.owner);
+		print(read(runOf(listed).forOwner(DockerPath.of("cluster", "secrets").with("project", this.name)))
+			.path("secrets")
 			.valueStream()
-			.filter((one) -> text(one, "project").equals(this.name) && text(one, "owner").equals(this.owner))
+			.filter((one) -> text(one, "project").equals(this.name) && text(one, "owner").equals(owner))
 			.map((one) -> List.of(text(one, "name"), ago(one.path("changed")),
 					String.join(", ", CliJson.texts(one, "outdated")))),
 				"SECRET", "CHANGED", "OLD VALUE IN");
@@ -169,14 +162,18 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 		}
 	}
 
-	/** A part is not missing if the role may not read it, or an older node has none. */
 	private JsonNode read(DockerPath path) {
+		return read(this.command, path, this.missing);
+	}
+
+	/** A part is not missing if the role may not read it, or an older node has none. */
+	static JsonNode read(Invocation command, DockerPath path, Consumer<String> missing) {
 		try {
-			return this.command.node().get(path);
+			return command.node().get(path);
 		}
 		catch (CommandException ex) {
-			if (!ex.isAboutRights() && !this.command.node().lacksRoute("GET", path, ex)) {
-				this.missing.accept(ex.getMessage());
+			if (!ex.isAboutRights() && !command.node().lacksRoute("GET", path, ex)) {
+				missing.accept(ex.getMessage());
 			}
 			return MissingNode.getInstance();
 		}

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -29,10 +30,11 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * The requests that preview and change a compose project at its home.
  *
  * @param name the name of the project
+ * @param owner {@code null} if the node chooses it
  * @param turn the id under which the node holds the project for this command, or
  * {@code null}
  */
-public record ProjectRun(Invocation command, String name, @Nullable String turn) {
+public record ProjectRun(Invocation command, String name, @Nullable String owner, @Nullable String turn) {
 
 	static final String HOME_HELP = "The home of the project, if it is new or several nodes have the name "
 			+ "(default: the node that has it, else the one that you are connected to)";
@@ -41,18 +43,28 @@ public record ProjectRun(Invocation command, String name, @Nullable String turn)
 	static final Duration SILENCE = Duration.ofMinutes(1);
 
 	ProjectRun(Invocation command, String name) {
-		this(command, name, null);
+		this(command, name, null, null);
+	}
+
+	ProjectRun during(String turn) {
+		return new ProjectRun(this.command, this.name, this.owner, turn);
 	}
 
 	DockerPath path(String verb, @Nullable String node) {
-		return DockerPath.of("cluster", "projects", this.name, verb).with("node", node);
+		return forOwner(DockerPath.of("cluster", "projects", this.name, verb).with("node", node));
+	}
+
+	DockerPath previewPath(String verb, @Nullable String node) {
+		return forOwner(DockerPath.of("cluster", "projects", this.name, verb, "preview").with("node", node));
+	}
+
+	DockerPath forOwner(DockerPath path) {
+		return path.with("owner", (this.owner != null) ? ProjectName.writeOwner(this.owner) : null);
 	}
 
 	/** {@code to} is the number of the deploy to which a rollback returns. */
 	JsonNode preview(String verb, @Nullable String node, @Nullable Integer to, JsonNode body) {
-		return ask("POST",
-				DockerPath.of("cluster", "projects", this.name, verb, "preview").with("node", node).with("to", to),
-				body);
+		return ask("POST", previewPath(verb, node).with("to", to), body);
 	}
 
 	/** Returns the last deploys, the current one first. */

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
@@ -58,18 +59,18 @@ public final class ProjectsCommand implements Callable<Integer> {
 		boolean printsJson = json || this.json;
 		Listing listing = (this.output.isSet() ? this.output : output).listing(printsJson, "Name",
 				List.of("Name", "Node", "Applied", "By", "Backup", "Restored"));
-		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "projects").with("all", 1));
+		JsonNode response = this.parent.node().get(ListedProjects.PATH);
 		if (printsJson) {
 			this.parent.out().printNow(CliJson.pretty(response));
 			return ExitStatus.SUCCESS;
 		}
 		Instant now = this.parent.environment().clock().instant();
 		List<JsonNode> projects = new ArrayList<>(response.path("projects").valueStream().toList());
-		// scripts pass the names on to commands that take only the caller's projects
+		// scripts pass the names on, and must not reach the projects of users by chance
 		if (!this.output.isSet() && !output.isSet()) {
 			response.path("ofUsers")
-				.forEach((project) -> projects
-					.add(((ObjectNode) project).put("name", text(project, "owner") + "/" + text(project, "name"))));
+				.forEach((project) -> projects.add(((ObjectNode) project).put("name",
+						new ProjectName(text(project, "owner"), text(project, "name")).key())));
 		}
 		for (JsonNode project : projects) {
 			listing.row(text(project, "name"), text(project, "dockerInstance"),
@@ -90,31 +91,47 @@ public final class ProjectsCommand implements Callable<Integer> {
 	int remove(
 			@Parameters(
 					arity = "0..1", paramLabel = "PROJECT", description = "The same as -p") @Nullable String argument,
-			@Mixin ProjectOption project,
+			@Mixin OwnedProjectOption project,
 			@Option(names = "--on", paramLabel = "NODE",
 					description = "The home of the project, if several nodes have the name") @Nullable String node,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		String name = project.resolve(this.parent.environment(), argument);
-		JsonNode opened = open(name, node);
+		ProjectRun run = project.open(this.parent, argument);
+		String name = run.name();
+		JsonNode opened = open(run, node);
 		String home = text(opened, "dockerInstance");
-		if (opened.path("files").isEmpty() && this.parent.node()
-			.get(DockerPath.of("cluster", "containers").with("label", Labels.PROJECT + "=" + name))
-			.path("containers")
-			.isEmpty()) {
+		if (opened.path("files").isEmpty() && !hasContainers(run)) {
+			checkNoOtherOwner(run);
 			throw new CommandException(ExitStatus.FAILED,
 					"No such project: " + name + ". 'dockermod projects' lists the names");
 		}
 		if (dryRun) {
-			DockerPath preview = DockerPath.of("cluster", "projects", name, "down", "preview").with("node", home);
-			List<String> names = CliJson.texts(new DryRun(this.parent).preview(preview, null), "containers");
+			List<String> names = CliJson.texts(new DryRun(this.parent).preview(run.previewPath("down", home), null),
+					"containers");
 			this.parent.out()
 				.printNow("The project " + name + " on " + home + " would lose its networks"
 						+ (names.isEmpty() ? "." : ", and these containers: " + String.join(", ", names)));
 			return ExitStatus.SUCCESS;
 		}
-		new ProjectRun(this.parent, name).follow("down", home, JsonNodeFactory.instance.objectNode());
+		run.follow("down", home, JsonNodeFactory.instance.objectNode());
 		this.parent.out().printNow("The project " + name + " is removed from " + home + ".");
 		return ExitStatus.SUCCESS;
+	}
+
+	private boolean hasContainers(ProjectRun run) {
+		return this.parent.node()
+			.get(DockerPath.of("cluster", "containers").with("label", Labels.PROJECT + "=" + run.name()))
+			.path("containers")
+			.valueStream()
+			.anyMatch((one) -> run.owner() == null || run.owner().equals(text(one, "owner")));
+	}
+
+	private void checkNoOtherOwner(ProjectRun run) {
+		String owner = (run.owner() != null) ? null
+				: new ListedProjects(this.parent.node().get(ListedProjects.PATH)).otherOwnerOf(run.name());
+		if (owner != null) {
+			throw new CommandException(ExitStatus.FAILED, "The project " + run.name() + " belongs to " + owner + ": "
+					+ ProjectName.askForOwner(List.of(owner)));
+		}
 	}
 
 	Invocation parent() {
@@ -122,9 +139,8 @@ public final class ProjectsCommand implements Callable<Integer> {
 	}
 
 	/** Returns the home and the files of a project. A new one has no files. */
-	JsonNode open(String name, @Nullable String node) {
-		return this.parent.node()
-			.exchange("GET", new ProjectRun(this.parent, name).path("files", node), null, DryRun.TIME);
+	JsonNode open(ProjectRun run, @Nullable String node) {
+		return this.parent.node().exchange("GET", run.path("files", node), null, DryRun.TIME);
 	}
 
 }

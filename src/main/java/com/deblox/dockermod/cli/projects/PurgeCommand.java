@@ -3,7 +3,7 @@ package com.deblox.dockermod.cli.projects;
 import java.util.Comparator;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
@@ -42,7 +42,7 @@ final class PurgeCommand implements Callable<Integer> {
 	private @Nullable String name;
 
 	@Mixin
-	private ProjectOption project = new ProjectOption();
+	private OwnedProjectOption project = new OwnedProjectOption();
 
 	@Option(names = "--volumes", description = "Also remove its volumes, with their data")
 	private boolean volumes;
@@ -60,13 +60,11 @@ final class PurgeCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Invocation command = this.projects.parent();
-		String name = this.project.resolve(command.environment(), this.name);
+		ProjectRun run = this.project.open(command, this.name);
+		String name = ProjectName.of(run.owner(), run.name()).key();
 		JsonNode plan = command.node()
-			.exchangeIfKnown("POST",
-					DockerPath.of("cluster", "projects", name, "purge", "preview")
-						.with("node", this.node)
-						.with("volumes", this.volumes),
-					null, DryRun.TIME, "cannot purge a project: upgrade it first");
+			.exchangeIfKnown("POST", run.previewPath("purge", this.node).with("volumes", this.volumes), null,
+					DryRun.TIME, "cannot purge a project: upgrade it first");
 		print(plan.path("items"), command.out());
 		if (this.dryRun) {
 			return ExitStatus.SUCCESS;
@@ -74,7 +72,7 @@ final class PurgeCommand implements Callable<Integer> {
 		if (!this.yes) {
 			confirm(command, name);
 		}
-		purge(new ProjectRun(command, name), plan);
+		purge(run, plan);
 		command.out().printNow("The project " + name + " is purged.");
 		return ExitStatus.SUCCESS;
 	}

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.DryRun;
@@ -39,7 +38,7 @@ public final class RestartCommand implements Callable<Integer> {
 	private List<String> services = new ArrayList<>();
 
 	@Mixin
-	private ProjectOption project = new ProjectOption();
+	private OwnedProjectOption project = new OwnedProjectOption();
 
 	@Option(names = "--on", paramLabel = "NODE",
 			description = "The home of the project, if several nodes have the name")
@@ -56,7 +55,7 @@ public final class RestartCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		ProjectRun run = new ProjectRun(this.parent, this.project.resolve(this.parent.environment()));
+		ProjectRun run = this.project.open(this.parent, null);
 		return this.dryRun ? restart(run) : this.turn.during(run, this.node, false, this::restart);
 	}
 
@@ -70,9 +69,8 @@ public final class RestartCommand implements Callable<Integer> {
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(images));
 		this.services.forEach(request.putArray("services")::add);
 		JsonNode preview = this.parent.node()
-			.exchangeIfKnown("POST",
-					DockerPath.of("cluster", "projects", run.name(), "restart", "preview").with("node", this.node),
-					request, DryRun.TIME, "cannot restart a service: upgrade it first");
+			.exchangeIfKnown("POST", run.previewPath("restart", this.node), request, DryRun.TIME,
+					"cannot restart a service: upgrade it first");
 		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
 		if (this.dryRun) {
 			run.printPlan(preview);

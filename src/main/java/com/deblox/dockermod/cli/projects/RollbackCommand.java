@@ -44,7 +44,7 @@ public final class RollbackCommand implements Callable<Integer> {
 	private @Nullable String name;
 
 	@Mixin
-	private ProjectOption project = new ProjectOption();
+	private OwnedProjectOption project = new OwnedProjectOption();
 
 	@Option(names = "--to", paramLabel = "NUMBER",
 			description = "The deploy to return to (default: the one before the current one, or the current one after an update)")
@@ -82,7 +82,7 @@ public final class RollbackCommand implements Callable<Integer> {
 		if (this.list && this.to != null) {
 			throw new CommandException(ExitStatus.USAGE, "--list and --to exclude each other: use one of them");
 		}
-		ProjectRun run = new ProjectRun(this.parent, this.project.resolve(this.parent.environment(), this.name));
+		ProjectRun run = this.project.open(this.parent, this.name);
 		if (this.show != null) {
 			HistoryCommand.show(run.history(this.node, this.show), this.show, this.parent);
 			return ExitStatus.SUCCESS;

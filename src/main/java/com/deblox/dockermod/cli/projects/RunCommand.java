@@ -52,7 +52,7 @@ public final class RunCommand implements Callable<Integer> {
 	private List<String> words = new ArrayList<>();
 
 	@Mixin
-	private ProjectOption project = new ProjectOption();
+	private OwnedProjectOption project = new OwnedProjectOption();
 
 	@Option(names = "--on", paramLabel = "NODE",
 			description = "The home of the project, if several nodes have the name")
@@ -92,8 +92,7 @@ public final class RunCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		ObjectNode request = request();
-		String name = this.project.resolve(this.parent.environment());
-		ProjectRun target = new ProjectRun(this.parent, name);
+		ProjectRun target = this.project.open(this.parent, null);
 		JsonNode preview = this.parent.node()
 			.exchangeIfKnown("POST", target.path("run", this.node).with("preview", true), request, NodeClient.TIMEOUT,
 					"cannot run one-off containers: upgrade it first");

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
@@ -146,19 +148,27 @@ public final class SecretCommand implements Runnable {
 		return values;
 	}
 
-	@Command(aliases = "ls", description = "Lists the secrets with the containers that use them, and never a value.")
+	@Command(aliases = "ls",
+			description = "Lists the secrets with the containers and the tasks that use them, and never a value.")
 	int list(
 			@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
 					description = "List only the secrets that this project can use") @Nullable String project,
+			@Option(names = "--owner", paramLabel = "OWNER",
+					description = "List only those of this user or @group; - for the administrators") @Nullable String owner,
 			@Mixin ListOptions output) {
 		Listing listing = output.listing(false, "Name",
 				List.of("Name", "Project", "Owner", "Changed", "By", "UsedBy", "OldValueIn"));
-		JsonNode answer = ask("GET", SECRETS.with("project", project), null);
+		OwnedProjectOption.checkKnown(this.parent, owner);
+		JsonNode answer = ask("GET", SECRETS.with("project", project)
+			.with("owner", (owner != null || project == null) ? owner : findOwner(project)), null);
 		for (JsonNode secret : answer.path("secrets")) {
 			listing.row(CliJson.text(secret, "name"), CliJson.text(secret, "project").replaceFirst("^$", "(all)"),
 					CliJson.text(secret, "owner"),
 					TextFormat.ago(secret.path("changed"), this.parent.environment().clock().instant()),
-					TextFormat.person(secret.path("by")), String.join(", ", CliJson.texts(secret, "usedBy")),
+					TextFormat.person(secret.path("by")),
+					Stream.of("usedBy", "neededBy")
+						.flatMap((users) -> CliJson.texts(secret, users).stream())
+						.collect(Collectors.joining(", ")),
 					String.join(", ", CliJson.texts(secret, "outdated")));
 		}
 		listing.print(this.parent.out());
@@ -166,6 +176,11 @@ public final class SecretCommand implements Runnable {
 			.forEach((host) -> this.parent.err()
 				.printNow("Warning: " + host + " does not answer, so its containers are missing."));
 		return ExitStatus.SUCCESS;
+	}
+
+	/** Returns the owner of the project if that is not the client's own. */
+	private @Nullable String findOwner(String project) {
+		return new ListedProjects(this.parent.node().get(ListedProjects.PATH)).otherOwnerOf(project);
 	}
 
 	@Command(aliases = "rm", description = "Removes secrets that no container uses.")

@@ -4,9 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -36,27 +36,31 @@ public final class StatusCommand implements Callable<Integer> {
 	private Invocation parent;
 
 	@Mixin
-	private ProjectOption project = new ProjectOption();
+	private OwnedProjectOption project = new OwnedProjectOption();
 
 	@Option(names = "--on", paramLabel = "NODE",
 			description = "The home of the project, if several nodes have the name")
 	private @Nullable String node;
 
-	@Option(names = "--owner", paramLabel = "OWNER",
-			description = "The user or @group that it belongs to, if several have the name; - for the administrators")
-	private @Nullable String owner;
-
 	private final Set<String> missing = new LinkedHashSet<>();
 
 	@Override
 	public Integer call() {
-		String name = this.project.resolve(this.parent.environment());
-		JsonNode index = new IndexedContainers(this.parent.node())
-			.read(IndexedContainers.PATH.with("label", Labels.PROJECT + "=" + name), this::isChosen);
+		ProjectRun named = this.project.read(this.parent, null);
+		String name = named.name();
+		JsonNode index = new IndexedContainers(this.parent.node()).read(
+				IndexedContainers.PATH.with("label", Labels.PROJECT + "=" + name),
+				(one) -> isChosen(one, named.owner()));
 		index.path("nodes").findValuesAsString("error").forEach((error) -> this.missing.add(CliJson.printable(error)));
 		List<JsonNode> containers = index.path("containers").valueStream().toList();
-		ProjectFacts facts = new ProjectFacts(this.parent, name, ownerOf(name, containers), this.missing::add);
-		List<JsonNode> listed = facts.findListed(this.node);
+		ListedProjects known = new ListedProjects(
+				ProjectFacts.read(this.parent, ListedProjects.PATH, this.missing::add));
+		ProjectName meant = ProjectName.of(ownerOf(named, containers, known), name);
+		ProjectFacts facts = new ProjectFacts(this.parent, name, meant.owner(), this.missing::add);
+		List<JsonNode> listed = known.find(meant, !containers.isEmpty())
+			.stream()
+			.filter((one) -> this.node == null || this.node.equals(text(one, "dockerInstance")))
+			.toList();
 		if (containers.isEmpty() && listed.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED,
 					this.missing.isEmpty() ? "No such project: " + name + ". 'dockermod projects' lists the names"
@@ -72,32 +76,24 @@ public final class StatusCommand implements Callable<Integer> {
 		listed.forEach(facts::printRuns);
 		facts.printDomains();
 		facts.printVolumes();
-		if (!listed.isEmpty()) {
-			facts.printSecrets();
-		}
+		listed.stream().limit(1).forEach(facts::printSecrets);
 		facts.printProblems(containers);
 		this.missing.forEach((reason) -> this.parent.err().printNow("This status is incomplete: " + reason));
 		return this.missing.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
-	private boolean isChosen(JsonNode container) {
+	private boolean isChosen(JsonNode container, @Nullable String owner) {
 		String home = container.path("labels").path(Labels.HOME).asString(text(container, "dockerInstance"));
 		return (this.node == null || this.node.equals(home))
-				&& (this.owner == null || this.owner.equals(container.path("owner").asString("-")));
+				&& (owner == null || owner.equals(text(container, "owner")));
 	}
 
-	/** Returns an empty string for the administrators. */
-	private String ownerOf(String name, List<JsonNode> containers) {
-		List<String> owners = Stream
-			.concat(Stream.ofNullable(this.owner), containers.stream().map((one) -> one.path("owner").asString("-")))
-			.distinct()
-			.sorted()
-			.toList();
-		if (owners.size() > 1) {
-			throw new CommandException(ExitStatus.FAILED,
-					"Several owners have a project " + name + ": add --owner " + String.join(" or --owner ", owners));
+	private static @Nullable String ownerOf(ProjectRun named, List<JsonNode> containers, ListedProjects known) {
+		if (named.owner() != null) {
+			return named.owner();
 		}
-		return String.join("", owners).replaceFirst("^-$", "");
+		return containers.isEmpty() ? known.ownerOf(named.name()) : ListedProjects.single(named.name(),
+				containers.stream().map((one) -> text(one, "owner")).distinct().sorted().toList());
 	}
 
 }

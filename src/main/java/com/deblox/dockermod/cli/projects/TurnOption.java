@@ -38,8 +38,7 @@ final class TurnOption {
 			throw ex;
 		}
 		try (lines) {
-			return work
-				.applyAsInt(new ProjectRun(run.command(), run.name(), run.printUntil("turn", lines, "").asString("")));
+			return work.applyAsInt(run.during(run.printUntil("turn", lines, "").asString("")));
 		}
 		catch (IOException | JacksonException ex) {
 			throw new CommandException(ExitStatus.NO_NODE, "The response broke off, and nothing has changed: try again",

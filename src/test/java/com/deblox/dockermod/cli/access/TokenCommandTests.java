@@ -61,6 +61,19 @@ class TokenCommandTests {
 	}
 
 	@Test
+	void revokeNamesTheJobsThatGoOn() {
+		this.node.json("/cluster/tokens/alice", "{\"tokens\": []}")
+			.json("/cluster/projects",
+					"""
+							{"ofUsers": [{"name": "shop", "owner": "alice", "jobs": ["report"]}, {"name": "site", "owner": "alice", "jobs": []},
+							  {"name": "wiki", "owner": "@dev", "by": "alice", "jobs": ["index"]}, {"name": "blog", "owner": "bob", "jobs": ["mail"]}]}""");
+		assertThat(CommandResult.at(this.node, "token", "revoke", "alice").err())
+			.contains("These jobs of alice/shop go on: report", "dockermod projects remove shop --owner alice",
+					"wiki --owner @dev")
+			.doesNotContain("site", "blog");
+	}
+
+	@Test
 	void commandWhenTokenIsRevokedSaysWhoCanHelp() {
 		this.node.error("/cluster/nodes", 401, """
 				{"error": "This token of alice was revoked: send a token of the cluster", "statusCode": 401}""");

@@ -104,6 +104,16 @@ class ProjectsCommandTests {
 		assertThat(run("remove shop").status()).isEqualTo(ExitStatus.NO_NODE);
 	}
 
+	@Test
+	void purgeForAnOwnerIsNotSentToANodeThatWouldIgnoreIt() {
+		this.node.json("/cluster/projects", "{\"projects\": []}").json(PATH + "purge/preview", "{}");
+		assertThat(run("purge shop --owner ann --yes").err()).contains("older version");
+		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
+		this.node.json("/cluster/projects", "{\"projects\": [], \"owner\": \"ann\"}");
+		assertThat(run("purge ann/shop --dry-run").status()).isZero();
+		assertThat(this.node.requests.getLast()).isEqualTo("POST " + PATH + "purge/preview?owner=ann&volumes=false");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "y, true, --volumes, 0, 1", "'', true, --volumes, 1, 0", "y, false, --volumes, 1, 0",
 			"'', false, --yes, 0, 1", "y, true, --dry-run, 0, 0" })

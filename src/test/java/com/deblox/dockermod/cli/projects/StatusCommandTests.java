@@ -1,5 +1,7 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.util.List;
+
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import org.junit.jupiter.api.AfterEach;
@@ -16,9 +18,9 @@ class StatusCommandTests {
 
 	private final FakeNode node = new FakeNode().json("/cluster/containers", CONTAINERS)
 		.json("/containers/json", "[]")
-		.json("/cluster/me", "{\"role\": \"admin\"}")
+
 		.json("/cluster/stats", "{\"containerId\": \"c1\", \"dockerInstance\": \"a\", \"cpu\": 12.3, \"memory\": 1}")
-		.json("/cluster/projects", "{\"projects\": [{\"name\": \"shop\", \"dockerInstance\": \"a\"}]}")
+		.json("/cluster/projects", "{\"projects\": [{\"name\": \"shop\", \"dockerInstance\": \"a\"}], \"ofUsers\": []}")
 		.json("/cluster/projects/shop/deploys",
 				"""
 						{"deploys": [{"number": 3, "failed": true, "error": "no"}, {"number": 2, "by": "ann", "commit": "abc"}]}""")
@@ -77,6 +79,19 @@ class StatusCommandTests {
 		CommandResult result = CommandResult.at(this.node, "status", "-p", "wiki");
 		assertThat(result.err()).startsWith("No such project: wiki");
 		assertThat(result.status()).isEqualTo(1);
+	}
+
+	@Test
+	void statusShowsAnAdministratorTheJobsOfAUser() {
+		this.node.json("/cluster/containers", "{\"containers\": []}")
+			.json("/cluster/projects",
+					"""
+							{"projects": [], "ofUsers": [{"name": "shop", "owner": "ann", "dockerInstance": "a", "changed": "now", "deployed": true}]}""");
+		for (String words : List.of("status -p shop", "status -p shop --owner ann", "status -p ann/shop")) {
+			assertThat(CommandResult.at(this.node, words.split(" ", -1)).out()).contains("shop of ann", "Deploy:  2",
+					"NEXT RUN");
+		}
+		assertThat(this.node.requests).contains("GET /cluster/projects/shop/runs?node=a&owner=ann");
 	}
 
 }

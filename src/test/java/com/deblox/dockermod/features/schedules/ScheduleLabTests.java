@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
@@ -18,6 +19,7 @@ import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -84,9 +86,36 @@ class ScheduleLabTests extends LabTests {
 		DeployLab.docker("stop", "shop-web-1");
 		await(30).untilAsserted(() -> assertThat(runs().path("schedules").valueStream()).hasSize(2)
 			.noneMatch((one) -> one.has("next")));
-		shop().run("projects", "remove", "shop");
+		assertThat(Dockermod.run(node2, "status", "-p", "shop").out()).as("for an administrator")
+			.contains("shop of ann", name);
+		assertThat(Dockermod.run(node2, "token", "revoke", "ann", "--dry-run").err()).contains("go on: report, slow");
+		assertThat(Dockermod.run(node2, "projects", "remove", "shop").err()).contains("add --owner ann");
+		new DeployLab(this.folder, node2).run("projects", "remove", "shop", "--owner", "ann");
 		assertThat(runs().path("schedules").valueStream()).isEmpty();
 		assertThat(shop().run("logs", name)).contains("replica");
+	}
+
+	@Test
+	void whatAJobNeedsCountsAsUsedUntilItsProjectIsRemoved() throws IOException {
+		node1.send("PUT", "/cluster/secrets/KEY?project=shop", "{\"value\": \"sesame\"}");
+		shop().write("compose.yaml", """
+				services:
+				  count: {image: busybox, volumes: ['data:/data'], labels: {dockermod.schedule: '@yearly'}}
+				  mail: {image: busybox, environment: {KEY: '${KEY:?}'}, labels: {dockermod.schedule: '@yearly'}}
+				volumes: {data: {name: '${APP:-shop}_rows'}}
+				""");
+		shop().deploy("--from-checkout", "--on", "node2");
+		DeployLab.docker("volume", "create", "unused");
+		assertThat(DeployLab.docker("volume", "prune", "-af")).contains("unused").doesNotContain("shop_rows");
+		assertThat(DeployLab.docker("network", "prune", "-f")).doesNotContain("shop_default");
+		assertThat(shop().run("secret", "ls", "-p", "shop")).contains("shop/mail").doesNotContain("shop/count");
+		assertThat(node1.send("DELETE", "/cluster/secrets/KEY?project=shop").status()).isEqualTo(409);
+
+		shop().run("projects", "remove", "shop");
+		shop().run("secret", "remove", "-p", "shop", "KEY");
+		assertThat(DeployLab.docker("volume", "prune", "-af")).contains("shop_rows");
+		assertThat(Dockermod.run(node1, "run", "-p", "shop", "--dry-run", "mail").err()).contains("has no secret KEY");
+		shop().run("run", "-p", "shop", "--dry-run", "count");
 	}
 
 	@Test
@@ -216,6 +245,24 @@ class ScheduleLabTests extends LabTests {
 		await(180).untilAsserted(() -> assertThat(runs().path("runs").valueStream())
 			.anyMatch((run) -> run.path("state").asString().equals("succeeded")
 					&& Instant.parse(run.path("started").asString()).isAfter(lost)));
+	}
+
+	@Test
+	@Tag("release-outages")
+	void jobWhoseVolumeAFailoverHasLeftBehindGetsNoEmptyOne() throws IOException {
+		write("""
+				    restart: always
+				    labels: {dockermod.failover: on-node-failure-or-split}
+				  count: {image: busybox, volumes: ['data:/data'], command: 'true', labels: {dockermod.schedule: '* * * * *'}}
+				volumes: {data: }
+				""");
+		shop().deploy("--from-checkout", "--on", "node3");
+		breaks("kill", "node3");
+		await(240).untilAsserted(() -> assertThat(runs().path("runs").valueStream())
+			.anyMatch((run) -> run.path("state").asString().equals("failed")
+					&& run.path("reason").asString().contains("shop_data is on node3")));
+		assertThat(Stream.of("node1", "node2").map((host) -> MoveLab.onDaemon(host, "volume ls -q")))
+			.noneMatch((names) -> names.contains("shop_data"));
 	}
 
 }
