@@ -112,7 +112,7 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		return line;
 	}
 
-	private static boolean isForThisHost(CommandLine.ParseResult parsed) {
+	static boolean isForThisHost(CommandLine.ParseResult parsed) {
 		CommandLine last = parsed.asCommandLineList().getLast();
 		return !last.isUsageHelpRequested() && last.getCommandSpec()
 			.qualifiedName()

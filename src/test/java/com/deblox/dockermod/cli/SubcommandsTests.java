@@ -1,0 +1,178 @@
+package com.deblox.dockermod.cli;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Stack;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.connection.ClusterNotice;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Pins the traits of each spelling of each command. No command runs here. */
+class SubcommandsTests {
+
+	private static final String TRAITS = """
+			audit: ls
+			authority:
+			backup: change unless --dry-run --verify
+			backups create: change unless --dry-run --verify
+			backups disable: host-only, change unless --dry-run
+			backups restore: change unless --dry-run
+			backups run: change unless --dry-run
+			backups secret: host-only
+			backups setup: host-only, change unless --dry-run
+			backups verify:
+			backups: host-only, ls
+			certificates add: change unless --dry-run
+			certificates cluster-ca:
+			certificates domains-ca:
+			certificates remove: change unless --dry-run
+			certificates renew: change unless --dry-run
+			certificates: ls
+			cluster address: host-only, change unless --dry-run
+			cluster create: host-only, change unless --dry-run
+			cluster install: change unless --dry-run
+			cluster invite: host-only
+			cluster join: host-only, change unless --dry-run
+			cluster leave: host-only, change unless --dry-run
+			cluster restore: host-only, change unless --dry-run
+			cluster:
+			completion:
+			context:
+			deploy: change unless --dry-run
+			doctor:
+			domains authority:
+			domains grant: change unless --dry-run
+			domains grants:
+			domains logs:
+			domains renew: change unless --dry-run
+			domains revoke: change unless --dry-run
+			domains: ls
+			download:
+			drain: change unless --dry-run
+			events:
+			failover: change with --force --forget
+			help:
+			history: ls
+			ingress add-certificate: change unless --dry-run
+			ingress add-middleware: change unless --dry-run
+			ingress add: change unless --dry-run
+			ingress remove-certificate: change unless --dry-run
+			ingress remove-middleware: change unless --dry-run
+			ingress remove: change unless --dry-run
+			ingress trust: change unless --dry-run
+			ingress: ls
+			limits: ls
+			login:
+			logout:
+			logs:
+			manual:
+			move: change unless --dry-run --follow --list
+			nodes drain: change unless --dry-run
+			nodes rebalance: change unless --dry-run
+			nodes register: change unless --dry-run
+			nodes undrain: change unless --dry-run
+			nodes unregister: change unless --dry-run
+			nodes: ls
+			problems: ls
+			projects apply: change unless --dry-run
+			projects list:
+			projects purge: change unless --dry-run
+			projects remove: change unless --dry-run
+			projects:
+			ps: ls
+			rebalance: change unless --dry-run
+			register: change unless --dry-run
+			registry list:
+			registry login: change unless --dry-run
+			registry logout: change unless --dry-run
+			registry:
+			restart: change unless --dry-run
+			restore: change unless --dry-run
+			rollback: change unless --dry-run --list --show
+			run: change unless --dry-run
+			secret export:
+			secret list:
+			secret remove: change unless --dry-run
+			secret set: change unless --dry-run
+			secret:
+			share: change unless --dry-run --list
+			status:
+			token create: change unless --dry-run
+			token list:
+			token renew: change unless --dry-run
+			token revoke: change unless --dry-run
+			token:
+			undrain: change unless --dry-run
+			unregister: change unless --dry-run
+			update: change unless --check --dry-run
+			version:
+			""";
+
+	private final CommandLine root = new DockerModCommand(CliEnvironment.ofProcess()).commandLine();
+
+	@Test
+	void eachCommandHasItsTraits() {
+		List<CommandLine> commands = below(this.root).toList();
+		// a command is recognized without its required arguments
+		commands.forEach((command) -> command.getCommandSpec().parser().collectErrors(true));
+		assertThat(commands.stream().map(this::describe).sorted()).containsExactlyElementsOf(TRAITS.lines().toList());
+	}
+
+	private static Stream<CommandLine> below(CommandLine parent) {
+		return parent.getSubcommands()
+			.values()
+			.stream()
+			.distinct()
+			.flatMap((command) -> Stream.concat(Stream.of(command), below(command)));
+	}
+
+	private String describe(CommandLine command) {
+		CommandSpec spec = command.getCommandSpec();
+		String path = spec.qualifiedName().substring("dockermod ".length());
+		List<String> traits = new ArrayList<>();
+		if (DockerModCommand.isForThisHost(parse(path))) {
+			traits.add("host-only");
+		}
+		boolean isChange = ClusterNotice.isChange(parse(path));
+		String exceptions = spec.options()
+			.stream()
+			.filter((option) -> !option.usageHelp() && !option.versionHelp())
+			.filter((option) -> ClusterNotice.isChange(parse(path + " " + written(option))) != isChange)
+			.map(OptionSpec::longestName)
+			.sorted()
+			.collect(Collectors.joining(" "));
+		if (isChange || !exceptions.isEmpty()) {
+			traits.add(exceptions.isEmpty() ? "change" : (isChange ? "change unless " : "change with ") + exceptions);
+		}
+		if (skipsLs(spec)) {
+			traits.add("ls");
+		}
+		return (path + ": " + String.join(", ", traits)).strip();
+	}
+
+	private static String written(OptionSpec option) {
+		return option.longestName() + ((option.arity().min() > 0) ? "=1" : "");
+	}
+
+	private ParseResult parse(String words) {
+		return this.root.parseArgs(words.split(" ", -1));
+	}
+
+	@SuppressWarnings("JdkObsolete")
+	private static boolean skipsLs(CommandSpec spec) {
+		Stack<String> words = new Stack<>();
+		words.push("ls");
+		spec.preprocessor().preprocess(words, spec, null, new HashMap<>());
+		return words.isEmpty();
+	}
+
+}
