@@ -9,7 +9,6 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.settings.ProgramVersion;
-import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.help.ManualPage;
@@ -93,12 +92,12 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		line.setExecutionExceptionHandler((ex, command, result) -> reportFailure(ex));
 		line.setParameterExceptionHandler((ex, all) -> reportWrongUsage(ex));
 		line.setExecutionStrategy((parsed) -> {
-			FamilyMember.checkOptions(parsed);
-			if (this.options.hasContextOption() && isForThisHost(parsed)) {
+			Subcommands.checkOptions(parsed);
+			if (this.options.hasContextOption() && Subcommands.isHostOnly(parsed)) {
 				return reportFailure(new CommandException(ExitStatus.USAGE,
 						"This command works on the host on which it runs: run it on a host of that cluster, without --context"));
 			}
-			if (ClusterNotice.isChange(parsed)) {
+			if (Subcommands.isChange(parsed)) {
 				announceChange();
 			}
 			return new CommandLine.RunLast().execute(parsed);
@@ -110,13 +109,6 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
 		return line;
-	}
-
-	static boolean isForThisHost(CommandLine.ParseResult parsed) {
-		CommandLine last = parsed.asCommandLineList().getLast();
-		return !last.isUsageHelpRequested() && last.getCommandSpec()
-			.qualifiedName()
-			.matches("dockermod (cluster (?!install).+|backups( setup| disable| secret)?)");
 	}
 
 	/** Skips the options that every command has, with their values. */

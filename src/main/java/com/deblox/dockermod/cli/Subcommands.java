@@ -1,10 +1,13 @@
 package com.deblox.dockermod.cli;
 
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.cli.Subcommand.Trait;
 import com.deblox.dockermod.cli.access.AuditCommand;
+import com.deblox.dockermod.cli.access.CertificateAuthorityCommand;
 import com.deblox.dockermod.cli.access.ContextCommand;
 import com.deblox.dockermod.cli.access.DownloadCommand;
 import com.deblox.dockermod.cli.access.LimitsCommand;
@@ -13,7 +16,9 @@ import com.deblox.dockermod.cli.access.LogoutCommand;
 import com.deblox.dockermod.cli.access.RegistryCommand;
 import com.deblox.dockermod.cli.access.ShareCommand;
 import com.deblox.dockermod.cli.access.TokenCommand;
+import com.deblox.dockermod.cli.backups.BackupCommand;
 import com.deblox.dockermod.cli.backups.BackupsCommand;
+import com.deblox.dockermod.cli.backups.RestoreCommand;
 import com.deblox.dockermod.cli.containers.EventsCommand;
 import com.deblox.dockermod.cli.containers.FailoverCommand;
 import com.deblox.dockermod.cli.containers.MoveCommand;
@@ -23,11 +28,15 @@ import com.deblox.dockermod.cli.containers.UpdateCommand;
 import com.deblox.dockermod.cli.domains.CertificatesCommand;
 import com.deblox.dockermod.cli.domains.DomainsCommand;
 import com.deblox.dockermod.cli.domains.IngressCommand;
+import com.deblox.dockermod.cli.domains.RemoveCertificateCommand;
 import com.deblox.dockermod.cli.logs.LogsCommand;
 import com.deblox.dockermod.cli.nodes.ClusterCommand;
 import com.deblox.dockermod.cli.nodes.DoctorCommand;
+import com.deblox.dockermod.cli.nodes.DrainCommand;
+import com.deblox.dockermod.cli.nodes.NodeStateCommand;
 import com.deblox.dockermod.cli.nodes.NodesCommand;
-import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.nodes.RebalanceCommand;
+import com.deblox.dockermod.cli.nodes.UnregisterCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
 import com.deblox.dockermod.cli.projects.HistoryCommand;
 import com.deblox.dockermod.cli.projects.ProjectsCommand;
@@ -38,58 +47,114 @@ import com.deblox.dockermod.cli.projects.SecretCommand;
 import com.deblox.dockermod.cli.projects.StatusCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The commands of {@code dockermod}, in the groups and the order of its help. To read the
  * options of all commands takes longer than to run one, so this table creates them on
- * demand.
+ * demand. A member of a family needs a row only if it has a trait or two spellings.
  */
 final class Subcommands {
 
-	private static final List<Group> GROUPS = List.of(
-			new Group("A project, in its folder or with -p", List.of(
-					new Entry("deploy", "Deploy the compose project of this folder", DeployCommand::new),
-					new Entry("status", "Show the project on one screen", StatusCommand::new),
-					new Entry("logs", "Print the logs of containers, merged by time", LogsCommand::new),
-					new Entry("run", "Run a command in a one-off container of a service",
-							() -> new CommandLine(new RunCommand()).setStopAtPositional(true)),
-					new Entry("restart", "Replace the replicas of services, as a deploy would", RestartCommand::new),
-					new Entry("history", "List the deploys", HistoryCommand::new),
-					new Entry("rollback", "Return a project to an earlier deploy", RollbackCommand::new),
-					new Entry("secret", "Keep the passwords of projects in the cluster", SecretCommand::new))),
-			new Group("Projects and containers", List.of(
-					new Entry("projects", "List and remove compose projects", ProjectsCommand::new),
-					new Entry("ps", "List the containers of all nodes", PsCommand::new),
-					new Entry("problems", "List the containers and nodes that have a problem", ProblemsCommand::new),
-					new Entry("events", "Follow the events of containers and nodes", EventsCommand::new),
-					new Entry("update", "Replace containers, with a newer image or other settings", UpdateCommand::new),
-					new Entry("move", "Move a project, a container or a volume to another node", MoveCommand::new),
-					new Entry("failover", "List the containers that fail over to another host", FailoverCommand::new),
-					new Entry("backups", "Create, list and restore backups, also the nightly ones",
-							BackupsCommand::new))),
-			new Group("Domains", List.of(
-					new Entry("domains", "List the domains, with their replicas and certificates", DomainsCommand::new),
-					new Entry("certificates", "List, add and renew certificates, and print the CAs",
-							CertificatesCommand::new),
-					new Entry("ingress", "Choose the hosts that serve the domains", IngressCommand::new))),
-			new Group("Hosts", List.of(new Entry("nodes", "List, drain and unregister the nodes", NodesCommand::new),
-					new Entry("cluster", "Install, upgrade, join, leave or restore a cluster", ClusterCommand::new),
-					new Entry("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new))),
-			new Group("Access",
-					List.of(new Entry("context", "Connect the docker command to the cluster", ContextCommand::new),
-							new Entry("download", "Get this command for a laptop or a CI job", DownloadCommand::new),
-							new Entry("login", "Sign in with your company's provider", LoginCommand::new),
-							new Entry("logout", "Sign out", LogoutCommand::new),
-							new Entry("token", "Issue, list, revoke and renew tokens", TokenCommand::new),
-							new Entry("registry", "Store logins for private registries in the cluster",
-									RegistryCommand::new),
-							new Entry("share", "Let others read the states and logs of a project", ShareCommand::new),
-							new Entry("limits", "Show your limits, and what uses them", LimitsCommand::new),
-							new Entry("audit", "List who changed what", AuditCommand::new))),
-			new Group("Help",
-					List.of(method("help", "Describe a command"), method("manual", "Print the manual page"),
-							method("completion", "Print a completion script for bash and zsh"),
-							method("version", "Print the version"))));
+	private static final List<Subcommand> PROJECT = List.of(
+			Subcommand.of("deploy", "Deploy the compose project of this folder", DeployCommand::new, Trait.CHANGE),
+			Subcommand.of("status", "Show the project on one screen", StatusCommand::new),
+			Subcommand.of("logs", "Print the logs of containers, merged by time", LogsCommand::new),
+			Subcommand.of("run", "Run a command in a one-off container of a service",
+					() -> new CommandLine(new RunCommand()).setStopAtPositional(true), Trait.CHANGE),
+			Subcommand.of("restart", "Replace the replicas of services, as a deploy would", RestartCommand::new,
+					Trait.CHANGE),
+			Subcommand.of("history", "List the deploys", HistoryCommand::new, Trait.LS),
+			Subcommand.of("rollback", "Return a project to an earlier deploy", RollbackCommand::new, Trait.CHANGE)
+				.exceptWith("--list", "--show"),
+			Subcommand.of("secret", "Keep the passwords of projects in the cluster", SecretCommand::new),
+			Subcommand.member("secret remove", Trait.CHANGE), Subcommand.member("secret set", Trait.CHANGE));
+
+	private static final List<Subcommand> CONTAINERS = List.of(
+			Subcommand.of("projects", "List and remove compose projects", ProjectsCommand::new),
+			Subcommand.member("projects apply", Trait.CHANGE), Subcommand.member("projects purge", Trait.CHANGE),
+			Subcommand.member("projects remove", Trait.CHANGE),
+			Subcommand.of("ps", "List the containers of all nodes", PsCommand::new, Trait.LS),
+			Subcommand
+				.of("problems", "List the containers and nodes that have a problem", ProblemsCommand::new, Trait.LS),
+			Subcommand.of("events", "Follow the events of containers and nodes", EventsCommand::new),
+			Subcommand
+				.of("update", "Replace containers, with a newer image or other settings", UpdateCommand::new,
+						Trait.CHANGE)
+				.exceptWith("--check"),
+			Subcommand
+				.of("move", "Move a project, a container or a volume to another node", MoveCommand::new, Trait.CHANGE)
+				.exceptWith("--follow", "--list"),
+			Subcommand.of("failover", "List the containers that fail over to another host", FailoverCommand::new)
+				.exceptWith("--force", "--forget"),
+			Subcommand.of("backups", "Create, list and restore backups, also the nightly ones", BackupsCommand::new,
+					Trait.HOST_ONLY, Trait.LS),
+			Subcommand.renamed("backups create", "backup", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
+			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.CHANGE),
+			Subcommand.member("backups disable", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("backups run", Trait.CHANGE), Subcommand.member("backups secret", Trait.HOST_ONLY),
+			Subcommand.member("backups setup", Trait.HOST_ONLY, Trait.CHANGE));
+
+	private static final List<Subcommand> DOMAINS = List.of(
+			Subcommand.of("domains", "List the domains, with their replicas and certificates", DomainsCommand::new,
+					Trait.LS),
+			Subcommand.member("domains grant", Trait.CHANGE), Subcommand.member("domains revoke", Trait.CHANGE),
+			Subcommand.of("certificates", "List, add and renew certificates, and print the CAs",
+					CertificatesCommand::new, Trait.LS),
+			Subcommand.renamed("certificates add", "ingress add-certificate", CertificatesCommand.Add::new,
+					Trait.CHANGE),
+			Subcommand.renamed("certificates remove", "ingress remove-certificate", RemoveCertificateCommand::new,
+					Trait.CHANGE),
+			Subcommand.renamed("certificates renew", "domains renew", CertificatesCommand.Renew::new, Trait.CHANGE),
+			Subcommand.renamed("certificates domains-ca", "domains authority", CertificatesCommand.Authority::new),
+			Subcommand.renamed("certificates cluster-ca", "authority", CertificateAuthorityCommand::new),
+			Subcommand.of("ingress", "Choose the hosts that serve the domains", IngressCommand::new, Trait.LS),
+			Subcommand.member("ingress add-middleware", Trait.CHANGE), Subcommand.member("ingress add", Trait.CHANGE),
+			Subcommand.member("ingress remove-middleware", Trait.CHANGE),
+			Subcommand.member("ingress remove", Trait.CHANGE), Subcommand.member("ingress trust", Trait.CHANGE));
+
+	private static final List<Subcommand> HOSTS = List.of(
+			Subcommand.of("nodes", "List, drain and unregister the nodes", NodesCommand::new, Trait.LS),
+			Subcommand.renamed("nodes drain", "drain", DrainCommand::new, Trait.CHANGE),
+			Subcommand.renamed("nodes undrain", "undrain", NodeStateCommand::undrain, Trait.CHANGE),
+			Subcommand.renamed("nodes rebalance", "rebalance", RebalanceCommand::new, Trait.CHANGE),
+			Subcommand.renamed("nodes unregister", "unregister", UnregisterCommand::new, Trait.CHANGE),
+			Subcommand.renamed("nodes register", "register", NodeStateCommand::register, Trait.CHANGE),
+			Subcommand.of("cluster", "Install, upgrade, join, leave or restore a cluster", ClusterCommand::new),
+			Subcommand.member("cluster address", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("cluster create", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("cluster install", Trait.CHANGE), Subcommand.member("cluster invite", Trait.HOST_ONLY),
+			Subcommand.member("cluster join", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("cluster leave", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("cluster restore", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.of("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new));
+
+	private static final List<Subcommand> ACCESS = List.of(
+			Subcommand.of("context", "Connect the docker command to the cluster", ContextCommand::new),
+			Subcommand.of("download", "Get this command for a laptop or a CI job", DownloadCommand::new),
+			Subcommand.of("login", "Sign in with your company's provider", LoginCommand::new),
+			Subcommand.of("logout", "Sign out", LogoutCommand::new),
+			Subcommand.of("token", "Issue, list, revoke and renew tokens", TokenCommand::new),
+			Subcommand.member("token create", Trait.CHANGE), Subcommand.member("token renew", Trait.CHANGE),
+			Subcommand.member("token revoke", Trait.CHANGE),
+			Subcommand.of("registry", "Store logins for private registries in the cluster", RegistryCommand::new),
+			Subcommand.member("registry login", Trait.CHANGE), Subcommand.member("registry logout", Trait.CHANGE),
+			Subcommand.of("share", "Let others read the states and logs of a project", ShareCommand::new, Trait.CHANGE)
+				.exceptWith("--list"),
+			Subcommand.of("limits", "Show your limits, and what uses them", LimitsCommand::new, Trait.LS),
+			Subcommand.of("audit", "List who changed what", AuditCommand::new, Trait.LS));
+
+	private static final List<Subcommand> HELP = List.of(method("help", "Describe a command"),
+			method("manual", "Print the manual page"),
+			method("completion", "Print a completion script for bash and zsh"), method("version", "Print the version"));
+
+	private static final List<Group> GROUPS = List.of(new Group("A project, in its folder or with -p", PROJECT),
+			new Group("Projects and containers", CONTAINERS), new Group("Domains", DOMAINS), new Group("Hosts", HOSTS),
+			new Group("Access", ACCESS), new Group("Help", HELP));
+
+	private static final List<Subcommand> ALL = GROUPS.stream().flatMap((group) -> group.rows().stream()).toList();
 
 	private static final String EXAMPLES = """
 
@@ -110,28 +175,60 @@ final class Subcommands {
 
 	/** Adds the command with this name. For any other word, it adds all commands. */
 	static void addTo(CommandLine root, String word) {
-		List<Entry> all = GROUPS.stream().flatMap((group) -> group.entries().stream()).toList();
-		boolean isKnown = all.stream().anyMatch((entry) -> entry.name().equals(word))
-				|| FamilyMember.hasFirstWord(word);
-		Predicate<String> isWanted = (name) -> !isKnown || name.equals(word);
-		all.stream()
-			.filter((entry) -> isWanted.test(entry.name()))
-			.forEach((entry) -> root.addSubcommand(entry.name(), entry.command().get()));
-		root.getSubcommands().values().forEach((command) -> acceptLs(command.getCommandSpec()));
-		FamilyMember.addAll(root, isWanted);
+		boolean isKnown = !word.contains(" ") && ALL.stream().anyMatch((row) -> row.spellings().contains(word));
+		// an earlier spelling can belong to the family of a later row
+		for (Subcommand row : ALL.stream().sorted(Comparator.comparing(Subcommand::isRenamed)).toList()) {
+			for (String spelling : row.spellings()) {
+				if (!isKnown || spelling.equals(word) || spelling.startsWith(word + " ")) {
+					row.addTo(root, spelling);
+				}
+			}
+		}
 	}
 
-	/** Lets a command that only lists skip the word {@code ls}. */
-	private static void acceptLs(CommandSpec command) {
-		if (command.findOption("--format") != null && command.findOption("--dry-run") == null
-				&& !command.subcommands().containsKey("ls")) {
-			command.preprocessor((words, spec, argument, info) -> {
-				if (!words.isEmpty() && ListOptions.WORDS.contains(words.peek())) {
-					words.pop();
-				}
-				return false;
-			});
+	static boolean isHostOnly(ParseResult root) {
+		ParseResult last = last(root);
+		return !last.isUsageHelpRequested()
+				&& rowOf(last).filter((row) -> row.traits().contains(Trait.HOST_ONLY)).isPresent();
+	}
+
+	static boolean isChange(ParseResult root) {
+		ParseResult last = last(root);
+		return rowOf(last).filter((row) -> row.isChange(last)).isPresent();
+	}
+
+	/**
+	 * Refuses the options of a family that a member with two spellings would ignore, as
+	 * in {@code backups -p shop create}.
+	 */
+	static void checkOptions(ParseResult root) {
+		ParseResult family = root.subcommand();
+		ParseResult member = last(root);
+		if (family == null
+				|| rowOf(member).filter((row) -> row.isRenamed() && row.path().equals(spelling(member))).isEmpty()) {
+			return;
 		}
+		Stream.concat(family.matchedOptions().stream(), member.matchedOptions().stream().filter(OptionSpec::inherited))
+			.map(OptionSpec::longestName)
+			.filter((name) -> root.commandSpec().findOption(name) == null)
+			.findFirst()
+			.ifPresent((name) -> {
+				throw new ParameterException(member.commandSpec().commandLine(), name + " has no effect at this place");
+			});
+	}
+
+	private static ParseResult last(ParseResult line) {
+		return line.hasSubcommand() ? last(line.subcommand()) : line;
+	}
+
+	private static Optional<Subcommand> rowOf(ParseResult command) {
+		String spelling = spelling(command);
+		return ALL.stream().filter((row) -> row.spellings().contains(spelling)).findFirst();
+	}
+
+	private static String spelling(ParseResult command) {
+		CommandSpec spec = command.commandSpec();
+		return spec.qualifiedName().substring(spec.root().name().length()).strip();
 	}
 
 	/** Returns the groups with one line for each command, and examples. */
@@ -139,19 +236,20 @@ final class Subcommands {
 		StringBuilder text = new StringBuilder();
 		for (Group group : GROUPS) {
 			text.append('\n').append(group.heading()).append(":\n");
-			group.entries().forEach((entry) -> text.append("  %-14s%s%n".formatted(entry.name(), entry.summary())));
+			group.rows()
+				.stream()
+				.filter((row) -> !row.summary().isEmpty())
+				.forEach((row) -> text.append("  %-14s%s%n".formatted(row.path(), row.summary())));
 		}
 		return text.append(EXAMPLES).toString();
 	}
 
-	private static Entry method(String name, String summary) {
-		return new Entry(name, summary, () -> CommandLine.getCommandMethods(DockerModCommand.class, name).getFirst());
+	private static Subcommand method(String name, String summary) {
+		return Subcommand.of(name, summary,
+				() -> CommandLine.getCommandMethods(DockerModCommand.class, name).getFirst());
 	}
 
-	private record Group(String heading, List<Entry> entries) {
-	}
-
-	private record Entry(String name, String summary, Supplier<Object> command) {
+	private record Group(String heading, List<Subcommand> rows) {
 	}
 
 }

@@ -3,11 +3,11 @@ package com.deblox.dockermod.cli;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Stack;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.cli.connection.ClusterNotice;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,7 +16,7 @@ import picocli.CommandLine.ParseResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Pins the traits of each spelling of each command. No command runs here. */
+/** Pins the traits of each spelling of each command. */
 class SubcommandsTests {
 
 	private static final String TRAITS = """
@@ -127,6 +127,11 @@ class SubcommandsTests {
 		assertThat(commands.stream().map(this::describe).sorted()).containsExactlyElementsOf(TRAITS.lines().toList());
 	}
 
+	@Test
+	void pathInOneArgumentIsWrongUsage() {
+		assertThat(CommandResult.with(Map.of(), false, "nodes drain").status()).isEqualTo(ExitStatus.USAGE);
+	}
+
 	private static Stream<CommandLine> below(CommandLine parent) {
 		return parent.getSubcommands()
 			.values()
@@ -139,14 +144,14 @@ class SubcommandsTests {
 		CommandSpec spec = command.getCommandSpec();
 		String path = spec.qualifiedName().substring("dockermod ".length());
 		List<String> traits = new ArrayList<>();
-		if (DockerModCommand.isForThisHost(parse(path))) {
+		if (Subcommands.isHostOnly(parse(path))) {
 			traits.add("host-only");
 		}
-		boolean isChange = ClusterNotice.isChange(parse(path));
+		boolean isChange = Subcommands.isChange(parse(path));
 		String exceptions = spec.options()
 			.stream()
 			.filter((option) -> !option.usageHelp() && !option.versionHelp())
-			.filter((option) -> ClusterNotice.isChange(parse(path + " " + written(option))) != isChange)
+			.filter((option) -> Subcommands.isChange(parse(path + " " + written(option))) != isChange)
 			.map(OptionSpec::longestName)
 			.sorted()
 			.collect(Collectors.joining(" "));

@@ -2,14 +2,11 @@ package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Set;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
 
 /**
  * Names the cluster before a command changes it, and asks first if the docker command
@@ -18,26 +15,6 @@ import picocli.CommandLine.ParseResult;
 public record ClusterNotice(Invocation command) {
 
 	public static final String START = "Cluster: ";
-
-	/** These commands change only the machine on which they run. */
-	private static final Set<String> LOCAL = Set.of("context", "login", "logout");
-
-	private static final List<String> READING = List.of("--dry-run", "--list", "--show", "--follow", "--check",
-			"--verify");
-
-	/** Each command that can change something has {@code --dry-run}. */
-	public static boolean isChange(ParseResult line) {
-		String name = line.hasSubcommand() ? line.subcommand().commandSpec().name() : "";
-		ParseResult last = line;
-		while (last.hasSubcommand()) {
-			last = last.subcommand();
-		}
-		if (LOCAL.contains(name) || READING.stream().anyMatch(last::hasMatchedOption)) {
-			return false;
-		}
-		return name.equals("failover") ? last.hasMatchedOption("--force") || last.hasMatchedOption("--forget")
-				: last.commandSpec().findOption("--dry-run") != null;
-	}
 
 	/** Returns the name of the cluster, which is empty if its node is too old to tell. */
 	public String name() {
