@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
 
 import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.Login;
 import com.deblox.dockermod.cli.connection.LoginFile;
 import com.deblox.dockermod.cli.host.ClusterSettings;
@@ -36,6 +37,11 @@ class ReleasedCommandTests {
 	@Test
 	void invitationKeepsItsFormat() throws IOException {
 		Released.assertFormat("invitation", Invitation::parse, Invitation::text);
+	}
+
+	@Test
+	void serversOfAContextKeepTheirFormat() throws IOException {
+		Released.assertFormat("context-servers", KnownServers::parse, KnownServers::text);
 	}
 
 	@Test

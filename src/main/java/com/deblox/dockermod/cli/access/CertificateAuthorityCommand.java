@@ -38,8 +38,10 @@ public final class CertificateAuthorityCommand implements Callable<Integer> {
 	public Integer call() {
 		NodeAddress address = this.parent.options.address(this.parent.environment());
 		String token = address.isSocket() ? null : this.parent.options.token(this.parent.environment());
-		try (NodeClient node = new NodeClient(address, this.parent.options.dialer(this.parent.environment(), token),
-				null, this.parent.options.closedSocket(this.parent.environment()))) {
+		// over a network, the command's own client would send the token
+		try (NodeClient node = address.isSocket() ? this.parent.node()
+				: new NodeClient(address, this.parent.options.dialer(this.parent.environment(), token), null,
+						this.parent.options.closedSocket(this.parent.environment()))) {
 			List<X509Certificate> authorities = ClusterTrust.authoritiesIn(ask(node), token, address);
 			this.parent.out().printNow(Pem.of(authorities).strip());
 		}

@@ -16,6 +16,7 @@ import com.deblox.dockermod.cli.connection.DockerContext;
 import com.deblox.dockermod.cli.connection.DockerFolder;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeClient;
@@ -155,13 +156,34 @@ public final class ContextCommand implements Callable<Integer> {
 		if (token != null && folder != null) {
 			new DockerFolder(folder).keepToken(this.name, address, token);
 		}
+		if (address.isSsh() && !learnServer(folder)) {
+			out.printNow(
+					"The context " + this.name + " leads to " + address + ". Repeat this command once that is fixed.");
+			return ExitStatus.SUCCESS;
+		}
 		out.print("The context " + this.name + " is the cluster, through the node at " + address + ":");
 		out.printNow("  " + String.join(" ", docker) + " --context " + this.name + " ps");
 		return ExitStatus.SUCCESS;
 	}
 
+	/** Tries the login, and only warns if that fails: its server may come up later. */
+	private boolean learnServer(@Nullable Path folder) {
+		try {
+			KnownServers.learn(new DockerFolder(configIn(folder)), this.name, this.parent.node());
+			return true;
+		}
+		catch (CommandException ex) {
+			this.parent.err().printNow("Warning: " + ex.getMessage());
+			return false;
+		}
+	}
+
+	private Path configIn(@Nullable Path folder) {
+		return (folder != null) ? folder : new LoginContext(this.parent.environment()).dockerConfig();
+	}
+
 	private int preview(@Nullable Path folder, NodeAddress address, String credentials, LinePrinter out) {
-		Path config = (folder != null) ? folder : new LoginContext(this.parent.environment()).dockerConfig();
+		Path config = configIn(folder);
 		new DockerFolder(config).checkUsable();
 		out.printNow("The context " + this.name + " in " + config + " would be the cluster, through the node at "
 				+ address + ", with " + credentials + ".");

@@ -42,11 +42,14 @@ record ClusterIdentity(String name, List<String> authorities, int status) {
 			pem = "";
 		}
 		return new ClusterIdentity(CliJson.printable(Objects.toString(response.header(IntendedCluster.HEADER), "")),
-				Pem.certificates(pem)
-					.stream()
-					.map((each) -> CertificateAuthority.fingerprint(each.getPublicKey()))
-					.toList(),
-				response.status());
+				fingerprints(pem), response.status());
+	}
+
+	static List<String> fingerprints(String pem) {
+		return Pem.certificates(pem)
+			.stream()
+			.map((each) -> CertificateAuthority.fingerprint(each.getPublicKey()))
+			.toList();
 	}
 
 	/** Asks without a token. Returns {@code null} if nothing answers. */

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param keys the folder with {@code cert.pem} and {@code key.pem}, if it has a client
  * certificate
  * @param token the token, if it needs one
+ * @param folder where it is stored, unless it comes from variables or a sign-in
  */
 public record DockerContext(String name, NodeAddress address, @Nullable Path cacert, @Nullable Path keys,
-		@Nullable String token) {
+		@Nullable String token, @Nullable DockerFolder folder) {
 
 	/** The name under which docker uses {@code DOCKER_HOST}, or else this host. */
 	private static final String DEFAULT = "default";
@@ -30,16 +31,17 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 	 * @param tls the folder with its certificates, if it uses TLS
 	 * @param token can be empty
 	 */
-	public static DockerContext of(String name, String host, @Nullable Path tls, String token) {
+	public static DockerContext of(String name, String host, @Nullable Path tls, String token,
+			@Nullable DockerFolder folder) {
 		NodeAddress address = NodeAddress.parse(host.replaceFirst("^tcp:", (tls != null) ? "https:" : "http:"),
 				"The address of the context " + name);
 		if (address.isSocket()) {
-			return new DockerContext(name, address, null, null, null);
+			return new DockerContext(name, address, null, null, null, folder);
 		}
 		Path keys = (tls != null && Files.exists(tls.resolve("cert.pem"))) ? tls : null;
 		return new DockerContext(name, address,
 				(tls != null && Files.exists(tls.resolve("ca.pem"))) ? tls.resolve("ca.pem") : null, keys,
-				(keys != null || token.isEmpty()) ? null : token);
+				(keys != null || token.isEmpty()) ? null : token, folder);
 	}
 
 	/** Looks in docker's own folder, in {@code ~/.dockermod}, and among the sign-ins. */
@@ -53,12 +55,12 @@ public record DockerContext(String name, NodeAddress address, @Nullable Path cac
 					|| environment.variable("DOCKER_TLS") != null;
 			return of(name,
 					Objects.requireNonNullElse(environment.variable("DOCKER_HOST"), "unix://" + environment.socket()),
-					isTls ? tls : null, docker.token());
+					isTls ? tls : null, docker.token(), null);
 		}
 		DockerContext found = findInFolders(name, folders);
 		Login login = (found == null) ? new LoginFile(environment).find((each) -> each.target().context().equals(name))
 				: null;
-		return (login != null) ? new DockerContext(name, login.target().address(), null, null, null) : found;
+		return (login != null) ? new DockerContext(name, login.target().address(), null, null, null, null) : found;
 	}
 
 	private static @Nullable DockerContext findInFolders(String name, LoginContext folders) {

@@ -137,7 +137,7 @@ public record DockerFolder(Path path) {
 	 */
 	public void keepToken(String context, NodeAddress node, String token) {
 		try {
-			write(store("meta", context).resolve(TOKEN_FILE),
+			write(besideContext(context, TOKEN_FILE),
 					JsonNodeFactory.instance.objectNode().put(node.dockerHost(), token).toString());
 		}
 		catch (IOException ex) {
@@ -151,7 +151,7 @@ public record DockerFolder(Path path) {
 		try {
 			String host = hostIn(meta);
 			return host.isEmpty() ? null : DockerContext.of(name, host,
-					Files.isDirectory(certificates(name)) ? certificates(name) : null, tokenOf(name, host));
+					Files.isDirectory(certificates(name)) ? certificates(name) : null, tokenOf(name, host), this);
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED, "The context " + name + " in " + this.path
@@ -161,7 +161,7 @@ public record DockerFolder(Path path) {
 
 	/** The token in {@code config.json} can be that of any context that needs one. */
 	private String tokenOf(String context, String host) throws IOException {
-		String kept = read(store("meta", context).resolve(TOKEN_FILE)).path(host).asString("");
+		String kept = read(besideContext(context, TOKEN_FILE)).path(host).asString("");
 		if (!kept.isEmpty() || token().isEmpty()) {
 			return kept;
 		}
@@ -289,6 +289,11 @@ public record DockerFolder(Path path) {
 		return store("tls", context).resolve("docker");
 	}
 
+	/** A file of our own, which docker ignores, and removes with the context. */
+	Path besideContext(String context, String file) {
+		return store("meta", context).resolve(file);
+	}
+
 	private Path store(String part, String context) {
 		return this.path.resolve("contexts").resolve(part).resolve(Sha256.hex(context));
 	}
@@ -331,7 +336,7 @@ public record DockerFolder(Path path) {
 		}
 	}
 
-	private static void write(Path file, String text) throws IOException {
+	static void write(Path file, String text) throws IOException {
 		PrivateFiles.createFolders(file.toAbsolutePath().resolveSibling(""));
 		PrivateFiles.replace(file, text);
 	}

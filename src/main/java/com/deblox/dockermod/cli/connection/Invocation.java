@@ -61,15 +61,13 @@ public class Invocation {
 
 	/**
 	 * The client of the chosen node. It is closed when the command ends. In a command
-	 * that changes the cluster, the first call names that cluster.
+	 * that changes the cluster, the first call names that cluster. It fails if the
+	 * context knows its servers, and none of them answers.
 	 */
 	public NodeClient node() {
 		NodeClient client = this.client;
 		if (client == null) {
-			NodeAddress address = this.options.address(this.environment);
-			String token = this.options.token(this.environment);
-			client = new NodeClient(address, this.options.dialer(this.environment, token), token,
-					this.options.closedSocket(this.environment));
+			client = connect();
 			this.client = client;
 		}
 		if (this.owesNotice) {
@@ -77,6 +75,18 @@ public class Invocation {
 			this.owesNotice = false;
 		}
 		return client;
+	}
+
+	private NodeClient connect() {
+		NodeAddress address = this.options.address(this.environment);
+		String token = this.options.token(this.environment);
+		DockerContext context = this.options.context(this.environment);
+		KnownServers known = (context != null) ? KnownServers.find(context) : null;
+		if (context != null && known != null) {
+			return new ServerChoice(this, context, known).connect();
+		}
+		return new NodeClient(address, this.options.dialer(this.environment, token), token,
+				this.options.closedSocket(this.environment));
 	}
 
 	/** Lets the next call of {@link #node} name the cluster. */

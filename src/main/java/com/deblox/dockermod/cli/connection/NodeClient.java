@@ -70,6 +70,8 @@ public final class NodeClient implements AutoCloseable {
 
 	private final StreamTransport transport = new StreamTransport(this.timer);
 
+	private volatile @Nullable ClusterIdentity identity;
+
 	public NodeClient(NodeAddress address, Dialer dialer, @Nullable String token) {
 		this(address, dialer, token, null);
 	}
@@ -228,8 +230,17 @@ public final class NodeClient implements AutoCloseable {
 		return response;
 	}
 
-	/** Asks which cluster this is. It fails only if nothing answers. */
+	/** Asks once which cluster this is. It fails only if nothing answers. */
 	ClusterIdentity identify(Duration timeout) {
+		ClusterIdentity found = this.identity;
+		if (found == null) {
+			found = askIdentity(timeout);
+			this.identity = found;
+		}
+		return found;
+	}
+
+	private ClusterIdentity askIdentity(Duration timeout) {
 		try (EngineResponse response = send(request("GET", DockerPath.of("cluster", "authority"), Deadline.in(timeout)),
 				Map.of())) {
 			return ClusterIdentity.of(response, withIdleTimeout(response, timeout));
@@ -284,7 +295,7 @@ public final class NodeClient implements AutoCloseable {
 		String reason = (ex.getMessage() != null) ? ex.getMessage() : ex.getClass().getSimpleName();
 		if (this.address.isSsh()) {
 			return new CommandException(ExitStatus.NO_NODE, "No node answers at " + this.address + " (" + reason
-					+ "): check that you can log in there with ssh, and that 'dockermod nodes' works for that user",
+					+ "): check that you can log in there with ssh, as root or in the group docker, and that 'dockermod nodes' works for that user",
 					ex);
 		}
 		Path closed = (this.address.isUnix() && reason.contains("Permission denied"))

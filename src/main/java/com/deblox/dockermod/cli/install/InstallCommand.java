@@ -16,6 +16,7 @@ import com.deblox.dockermod.cli.connection.DockerContext;
 import com.deblox.dockermod.cli.connection.DockerFolder;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.install.Plan.Goal;
@@ -171,7 +172,7 @@ public final class InstallCommand implements Callable<Integer> {
 		JsonNode doctor = first.doctor();
 		DoctorReport report = new DoctorReport(doctor.path("findings").valueStream().map(Finding::of).toList());
 		report.print(doctor.path("nodes").size(), command().out());
-		String dockermod = "dockermod " + connect(plan);
+		String dockermod = "dockermod " + connect(plan, first);
 		if (report.status() == ExitStatus.FAILED) {
 			say("Next, fix these errors, and check with '" + dockermod + " doctor'.");
 			return ExitStatus.PARTIAL;
@@ -187,9 +188,10 @@ public final class InstallCommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Creates a context unless its name is taken, and returns the option for the cluster.
+	 * Creates a context or tells it the servers, unless it may be another cluster, and
+	 * returns the option for the cluster.
 	 */
-	private String connect(Plan plan) {
+	private String connect(Plan plan, Server first) {
 		boolean namesContext = plan.cluster().length() > 1
 				&& !List.of(Planner.DEFAULT_NAME, "default").contains(plan.cluster());
 		String context = namesContext ? plan.cluster() : "dockermod";
@@ -197,16 +199,20 @@ public final class InstallCommand implements Callable<Integer> {
 			.stream()
 			.map((step) -> NodeAddress.parse("ssh://" + step.facts(), "The server"))
 			.toList();
-		DockerContext existing = DockerContext.find(context, command().environment());
+		// a login gets a new group only with its next connection, so root asks
+		KnownServers servers = KnownServers.of(plan.cluster(), first.authority(), addresses);
+		CliEnvironment environment = command().environment();
+		DockerContext existing = DockerContext.find(context, environment);
 		if (existing == null) {
-			new DockerFolder(new LoginContext(command().environment()).dockerConfig()).writeContext(context,
-					addresses.getFirst());
+			DockerFolder folder = new DockerFolder(new LoginContext(environment).dockerConfig());
+			folder.writeContext(context, addresses.getFirst());
+			servers.write(folder, context);
 			say("Created the context " + context + ", for docker and dockermod.");
 		}
-		else if (addresses.stream().noneMatch(existing::isAt)) {
+		else if (!servers.addTo(existing, environment)) {
 			String option = "--node ssh://" + plan.first().facts();
-			say("Your context " + existing + " stays as it is. If that is not this cluster, 'dockermod " + option
-					+ " context NAME' creates another.");
+			say("Your context " + existing + " stays as it is. 'dockermod " + option + " context " + context
+					+ "' points it at this cluster, and another name creates a second context.");
 			return option;
 		}
 		return "--context " + context;

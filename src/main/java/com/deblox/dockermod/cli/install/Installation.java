@@ -65,10 +65,7 @@ final class Installation {
 			join(newcomer);
 			await(newcomer, () -> findMissingNode(newcomer));
 		}
-		Server first = server(this.plan.first());
-		if (this.plan.addsUserToGroup()) {
-			first.run("add your user to the group docker", List.of("gpasswd", "--add", first.user(), "docker"));
-		}
+		this.plan.steps().stream().filter(this.plan::addsUserToGroup).map(this::server).forEach(Server::addUserToGroup);
 		if (this.plan.goal().ingress()) {
 			serveDomains();
 		}

@@ -41,9 +41,9 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 		return step.facts().has("firewall") && !newcomers().isEmpty();
 	}
 
-	/** The context leads to the first server, where its user needs the node's socket. */
-	boolean addsUserToGroup() {
-		return !this.goal.preparesOnly() && !first().facts().has("socket");
+	/** The context can use each server, where its user needs the node's socket. */
+	boolean addsUserToGroup(Step step) {
+		return !this.goal.preparesOnly() && !step.facts().has("socket");
 	}
 
 	List<String> describe(Step step) {
@@ -66,7 +66,7 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 			changes.add((step.equals(first()) ? "create" : "join") + " the cluster " + this.cluster
 					+ (step.address().isPublic() ? ", with only encrypted ports at this public address" : ""));
 		}
-		if (step.equals(first()) && addsUserToGroup()) {
+		if (addsUserToGroup(step)) {
 			changes.add("add your user to the group docker, which gives it root access to all servers");
 		}
 		if (this.goal.ingress()) {

@@ -99,8 +99,8 @@ public final class Server {
 		return this.destination;
 	}
 
-	String user() {
-		return this.user;
+	void addUserToGroup() {
+		run("add your user to the group docker", List.of("gpasswd", "--add", this.user, "docker"));
 	}
 
 	/** The port as the server sees it. */
@@ -120,6 +120,14 @@ public final class Server {
 					this + ": 'dockermod doctor' has printed no report: run it there");
 		}
 		return CliJson.printableCopy(report);
+	}
+
+	/**
+	 * Returns the certificates of its cluster's CA, in the words that older versions
+	 * know.
+	 */
+	String authority() {
+		return run("read the cluster's CA", List.of("node", "authority"));
 	}
 
 	/** Returns the nodes that its node knows, which is one on a new host. */

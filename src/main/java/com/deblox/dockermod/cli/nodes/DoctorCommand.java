@@ -13,7 +13,6 @@ import com.deblox.dockermod.base.findings.Finding.Severity;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.connection.NodeOptions;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.DoctorReport;
@@ -90,14 +89,16 @@ public final class DoctorCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		List<Finding> findings = new ArrayList<>();
-		NodeAddress address = this.parent.node().address();
+		// the search for a server over ssh can fail, which is a finding
+		boolean isLocal = !this.parent.options.address(this.parent.environment()).isSsh()
+				&& this.parent.node().address().isLocal();
 		// the file of 'dockermod download' lacks the libraries of a node
 		boolean checksHosts = ClassUtils.isPresent("com.hazelcast.config.Config", null);
 		if (this.directory != null && !checksHosts) {
 			throw new CommandException(ExitStatus.USAGE,
 					"A downloaded command checks only the cluster: leave out --directory, or use the command that is installed on the host");
 		}
-		if (checksHosts && (this.directory != null || address.isLocal())) {
+		if (checksHosts && (this.directory != null || isLocal)) {
 			findings.addAll(HostCheck.of((this.directory != null) ? this.directory : defaultFolder()));
 		}
 		// a delivered message ends the cluster's finding about the webhook, so it goes
@@ -146,7 +147,7 @@ public final class DoctorCommand implements Callable<Integer> {
 			findings.add(Finding.of(result.path("finding")));
 		}
 		catch (CommandException ex) {
-			boolean isOlder = this.parent.node().lacksRoute("POST", path, ex);
+			boolean isOlder = ex.mayBeUnknownRoute() && this.parent.node().lacksRoute("POST", path, ex);
 			findings.add(Finding.error("webhook", "",
 					isOlder ? "The node at " + this.parent.node().address()
 							+ " has an older version of DockerMod, which cannot send a test message" : ex.getMessage(),

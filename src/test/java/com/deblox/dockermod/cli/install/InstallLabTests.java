@@ -59,6 +59,10 @@ class InstallLabTests {
 						sort ~/requests | uniq -c
 						[[ $(sort -u ~/requests) == 200 && $(ssh root@host-a pidof dockerd) == "$daemon" ]]
 						[[ $(dockermod --context production nodes --format '{{.State}} {{.Version}}' | grep -c 'up 99.0.0') == 4 ]]
+						ssh root@host-a systemctl stop dockermod
+						says 'so this command uses ssh://*host-d' dockermod --context production nodes
+						dockermod --node ssh://admin@host-c context production
+						docker --context production version
 						""");
 	}
 
