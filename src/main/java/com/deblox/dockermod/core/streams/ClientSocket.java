@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
@@ -46,6 +47,8 @@ public abstract class ClientSocket extends AbstractWebSocketHandler implements O
 	private final ReentrantLock sending = new ReentrantLock();
 
 	private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+
+	private final AtomicBoolean closing = new AtomicBoolean();
 
 	private BooleanSupplier isStillValid = () -> true;
 
@@ -150,12 +153,16 @@ public abstract class ClientSocket extends AbstractWebSocketHandler implements O
 		}
 	}
 
-	/** Closes the connection after the messages that were already sent. */
+	/**
+	 * Closes the connection after the messages that were already sent. The first status
+	 * counts, because a thread whose message is refused from then on closes, too.
+	 */
 	public void close(CloseStatus status) {
+		boolean isFirst = !this.closing.getAndSet(true);
 		this.over = true;
 		WebSocketSession session = this.session;
 		try {
-			if (session != null) {
+			if (isFirst && session != null) {
 				session.close(status);
 			}
 		}

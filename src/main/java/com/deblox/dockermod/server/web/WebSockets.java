@@ -19,6 +19,14 @@ public final class WebSockets {
 
 	private static final String SEND_TIMEOUT = "org.apache.tomcat.websocket.BLOCKING_SEND_TIMEOUT";
 
+	private static final String CLOSE_TIMEOUT = "org.apache.tomcat.websocket.ABNORMAL_SESSION_CLOSE_SEND_TIMEOUT";
+
+	/**
+	 * How long the status of a failure waits for an earlier message, and for the client.
+	 * After Tomcat's 50 ms, a busy node would drop the connection without that status.
+	 */
+	private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
+
 	/** WebSocket allows at most 123 bytes. */
 	private static final int LONGEST_REASON = 120;
 
@@ -35,12 +43,13 @@ public final class WebSockets {
 	}
 
 	/**
-	 * Limits the time in which a client must take a message.
+	 * Limits the time in which a client must take a message, or the status of a close.
 	 */
 	public static void limitSends(WebSocketSession socket, Duration limit) {
 		Session tomcatSession = ((NativeWebSocketSession) socket).getNativeSession(Session.class);
 		if (tomcatSession != null) {
 			tomcatSession.getUserProperties().put(SEND_TIMEOUT, limit.toMillis());
+			tomcatSession.getUserProperties().put(CLOSE_TIMEOUT, LONGEST_CLOSE.toMillis());
 		}
 	}
 
