@@ -10,6 +10,15 @@
 		<property name="format" value="@author|@Value\(|import lombok|System\.out\."/>
 		<property name="message" value="not in this house: @author, @Value, Lombok, System.out"/>
 	</module>
+	<module name="RegexpMultiline">
+		<property name="id" value="ports"/>
+		<property name="format" value="findAvailableTcpPort|new ServerSocket\(\s*0|new InetSocketAddress\(([^()]|\([^()]*\))*,\s*0\)"/>
+		<property name="message" value="another process can get this port once it is closed: use TestPorts.reserve()"/>
+	</module>
+	<module name="SuppressionSingleFilter">
+		<property name="id" value="ports"/>
+		<property name="files" value="src.main.java"/>
+	</module>
 	<module name="SuppressWarningsFilter"/>
 	<!-- the name of a test class says what it tests -->
 	<module name="SuppressionSingleFilter">

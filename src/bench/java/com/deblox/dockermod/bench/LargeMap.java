@@ -3,8 +3,6 @@ package com.deblox.dockermod.bench;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -82,9 +81,7 @@ final class LargeMap implements AutoCloseable {
 	private void start() throws IOException {
 		List<Integer> ports = new ArrayList<>();
 		for (int i = 0; i < NODES; i++) {
-			try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-				ports.add(free.getLocalPort());
-			}
+			ports.add(TestPorts.reserve());
 		}
 		for (int port : ports) {
 			NodeName self = new NodeName("node" + (this.members.size() + 1));

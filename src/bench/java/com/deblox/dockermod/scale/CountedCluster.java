@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.TestPorts;
 import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
@@ -36,7 +37,6 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.test.util.TestSocketUtils;
 
 /**
  * Two whole nodes in this process, with stand-ins for their daemons. It counts the calls
@@ -59,7 +59,7 @@ final class CountedCluster implements AutoCloseable {
 
 	private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
-	private final int firstPort = TestSocketUtils.findAvailableTcpPort();
+	private final int firstPort = TestPorts.reserve();
 
 	private final Queue<String> work = new ConcurrentLinkedQueue<>();
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.server.security.Keytool;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -43,7 +44,7 @@ class CommandOverTlsTests {
 		managers.init(Keytool.load(keys), Keytool.PASSWORD.toCharArray());
 		SSLContext context = SSLContext.getInstance("TLS");
 		context.init(managers.getKeyManagers(), null, null);
-		node = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		node = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
 		node.setHttpsConfigurator(new HttpsConfigurator(context));
 		node.createContext("/cluster/nodes", (exchange) -> FakeNode.answer(exchange, 200, "{\"nodes\": []}"));
 		node.start();

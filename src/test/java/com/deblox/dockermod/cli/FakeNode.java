@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
@@ -42,7 +43,8 @@ public final class FakeNode implements AutoCloseable {
 
 	public FakeNode() {
 		try {
-			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+			this.server = HttpServer
+				.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

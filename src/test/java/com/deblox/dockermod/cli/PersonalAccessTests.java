@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -57,7 +58,6 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -86,7 +86,7 @@ class PersonalAccessTests {
 
 	@BeforeAll
 	static void start() throws IOException {
-		int port = TestSocketUtils.findAvailableTcpPort();
+		int port = TestPorts.reserve();
 		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
 				"--dockermod.node.name=node1", "--dockermod.join=false", "--dockermod.socket=",
 				"--dockermod.tls.port=" + port, "--dockermod.cluster-address=personal" + ProcessHandle.current().pid(),

@@ -20,6 +20,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import com.deblox.dockermod.server.security.Keytool;
@@ -54,7 +55,7 @@ class DaemonWithTlsTests {
 		write(certificates.resolve("cert.pem"), "CERTIFICATE", keys.getCertificate("node").getEncoded());
 		Key key = keys.getKey("node", Keytool.PASSWORD.toCharArray());
 		write(certificates.resolve("key.pem"), "PRIVATE KEY", key.getEncoded());
-		daemon = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		daemon = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
 		daemon.setHttpsConfigurator(new AskingForCertificate(context(keys)));
 		daemon.createContext("/_ping", (exchange) -> {
 			exchange.sendResponseHeaders(200, 2);

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.TestPorts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +58,7 @@ final class FakeDaemon implements AutoCloseable {
 	}
 
 	static FakeDaemon onLoopback() {
-		return new FakeDaemon(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+		return new FakeDaemon(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()));
 	}
 
 	DockerProperties properties() {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 
+import com.deblox.dockermod.TestPorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -58,7 +59,7 @@ class ConnectionOwnerTests {
 
 	@Test
 	void ofWhenThereIsNoConnectionIsNobody() throws IOException {
-		try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+		try (ServerSocket listening = new ServerSocket(TestPorts.reserve(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
 			InetSocketAddress server = (InetSocketAddress) listening.getLocalSocketAddress();
 			assertThat(ConnectionOwner.of(server, new InetSocketAddress(server.getAddress(), 1))).isNull();
 		}
@@ -103,7 +104,7 @@ class ConnectionOwnerTests {
 		private final InetSocketAddress clientAddress;
 
 		Connection(String address) throws IOException {
-			this.listening = new ServerSocket(0, 1, InetAddress.ofLiteral(address));
+			this.listening = new ServerSocket(TestPorts.reserve(), 1, InetAddress.ofLiteral(address));
 			this.client = new Socket(this.listening.getInetAddress(), this.listening.getLocalPort());
 			this.clientAddress = (InetSocketAddress) this.client.getLocalSocketAddress();
 			this.server = this.listening.accept();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
+import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,7 +21,7 @@ class PortProbeTests {
 
 	@Test
 	void probeWhenAddressesDifferReportsUnreachableOnes() throws IOException {
-		try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket listening = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			Map<String, String> failures = PortProbe.failures(Map.of("there", "127.0.0.1:" + listening.getLocalPort(),
 					"odd", "127.0.0.1:port", "short", "127.0.0.1", "not", "127.0.0.1:1"));
 			assertThat(failures).containsOnlyKeys("odd", "short", "not");

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.server.security.TestAuthority;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -41,8 +42,6 @@ class OutgoingHttpTests {
 
 	private static final Duration LONG = Duration.ofSeconds(60);
 
-	private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-
 	@TempDir
 	private Path folder;
 
@@ -58,8 +57,9 @@ class OutgoingHttpTests {
 		this.authority = file.toString();
 		TestAuthority.Issued issued = new TestAuthority("CN=company").write(file)
 			.issue("CN=service", KeyPurposeId.id_kp_serverAuth);
-		this.plain = HttpServer.create(ANY_PORT, 0);
-		this.secure = HttpsServer.create(ANY_PORT, 0);
+		this.plain = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
+		this.secure = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
+				0);
 		this.secure
 			.setHttpsConfigurator(new HttpsConfigurator(SslBundle
 				.of(new PemSslStoreBundle(
@@ -145,7 +145,7 @@ class OutgoingHttpTests {
 
 	@Test
 	void sendWhenServiceIsSilentGivesUpAndDisconnects() throws IOException {
-		try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket silent = new ServerSocket(TestPorts.reserve(), 0, InetAddress.getLoopbackAddress())) {
 			URI address = URI.create("http://127.0.0.1:" + silent.getLocalPort());
 			FutureTask<OutgoingHttp.Answer> call = new FutureTask<>(
 					() -> new OutgoingHttp(Map.of(), null).send("GET", address, Map.of(), null, LONG, 1));

@@ -10,13 +10,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.TestPorts;
+
 /**
  * An HTTP proxy that wants a login, and passes each request and each tunnel to one port
  * on loopback, whatever host it names.
  */
 public final class TestProxy implements AutoCloseable {
 
-	private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+	private final ServerSocket listener = new ServerSocket(TestPorts.reserve(), 0, InetAddress.getLoopbackAddress());
 
 	private final List<String> requests = new CopyOnWriteArrayList<>();
 

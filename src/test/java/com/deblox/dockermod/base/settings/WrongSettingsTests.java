@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,7 +287,7 @@ class WrongSettingsTests {
 
 	@Test
 	void startWhenTheMembersPortIsInUseIsATemporaryFailure(CapturedOutput output) throws IOException {
-		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			Path file = Files.writeString(this.folder.resolve("hazelcast.yaml"), "hazelcast:\n  network:\n    port:\n"
 					+ "      port: " + taken.getLocalPort() + "\n      auto-increment: false\n");
 			assertSaid(start(node(), "--spring.hazelcast.config=file:" + file),
@@ -298,7 +299,7 @@ class WrongSettingsTests {
 
 	@Test
 	void startWhenTheServersPortIsInUseIsATemporaryFailure(CapturedOutput output) throws IOException {
-		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			assertSaid(start(node(), "--server.port=" + taken.getLocalPort()),
 					"server.port is " + taken.getLocalPort() + ", which is in use by another process at 127.0.0.1: "
 							+ "use a free port, or find the process with 'ss -ltnp'",

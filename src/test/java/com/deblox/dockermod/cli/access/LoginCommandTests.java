@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -33,8 +34,6 @@ import com.deblox.dockermod.server.security.PersonalCertificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,7 +92,7 @@ class LoginCommandTests {
 
 	@Test
 	void loginGivesTheDockerCommandACertificateUntilLogout() throws IOException {
-		int port = TestSocketUtils.findAvailableTcpPort();
+		int port = TestPorts.reserve();
 		DockerFolder docker = new DockerFolder(Files.createDirectory(this.home.resolve(".docker")));
 		Path config = Files.writeString(docker.path().resolve("config.json"),
 				"{\"currentContext\": \"desktop\", \"auths\": {}}");

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.base.settings.ProgramVersion;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +52,7 @@ class ContextsTests {
 
 	@BeforeAll
 	static void start() throws Exception {
-		int port = TestSocketUtils.findAvailableTcpPort();
+		int port = TestPorts.reserve();
 		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
 				"--dockermod.node.name=node1", "--dockermod.join=false", "--dockermod.socket=",
 				"--dockermod.tls.port=" + port, "--dockermod.cluster-address=staging",

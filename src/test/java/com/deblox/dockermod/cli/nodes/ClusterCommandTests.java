@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.host.ClusterFolder;
@@ -41,10 +42,8 @@ class ClusterCommandTests {
 		List<HostAddress> addresses = HostAddress.outward(HostAddress.ofThisHost());
 		assumeThat(addresses).isNotEmpty();
 		this.address = addresses.getFirst().address();
-		try (ServerSocket one = new ServerSocket(0); ServerSocket other = new ServerSocket(0)) {
-			this.port = one.getLocalPort();
-			this.memberPort = other.getLocalPort();
-		}
+		this.port = TestPorts.reserve();
+		this.memberPort = TestPorts.reserve();
 	}
 
 	private CommandResult cluster(String... words) {
@@ -114,7 +113,7 @@ class ClusterCommandTests {
 
 	@Test
 	void createWhenPortIsInUseFails() throws IOException {
-		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral(this.address))) {
+		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.ofLiteral(this.address))) {
 			CommandResult result = cluster("create", "--interface", this.address, "--port", "" + taken.getLocalPort());
 			assertThat(result.status()).isEqualTo(1);
 			assertThat(result.err()).contains("Port " + taken.getLocalPort(), "nothing was changed");
@@ -124,7 +123,7 @@ class ClusterCommandTests {
 
 	@Test
 	void joinWritesFilesOfInvitation() throws IOException {
-		try (ServerSocket member = new ServerSocket(0, 1, InetAddress.ofLiteral(this.address))) {
+		try (ServerSocket member = new ServerSocket(TestPorts.reserve(), 1, InetAddress.ofLiteral(this.address))) {
 			String invitation = invitation(member.getLocalPort()).text();
 			CommandResult result = cluster(invitation + "\n", Map.of(), "join", "--interface", this.address);
 			assertThat(result.err()).isEmpty();
@@ -145,10 +144,7 @@ class ClusterCommandTests {
 
 	@Test
 	void joinWhenNoMemberIsReachableChangesNothing() throws IOException {
-		int nobody;
-		try (ServerSocket member = new ServerSocket(0)) {
-			nobody = member.getLocalPort();
-		}
+		int nobody = TestPorts.reserve();
 		CommandResult result = cluster(invitation(nobody).text(), Map.of(), "join", "--interface", this.address);
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.err()).contains("This host cannot connect to any node of the cluster", "Connection refused",
@@ -224,7 +220,7 @@ class ClusterCommandTests {
 				"" + this.memberPort)
 			.out()).startsWith("This host would be the first of the cluster deblox")
 			.contains(this.address + ":" + this.port);
-		try (ServerSocket member = new ServerSocket(0, 1, InetAddress.ofLiteral(this.address))) {
+		try (ServerSocket member = new ServerSocket(TestPorts.reserve(), 1, InetAddress.ofLiteral(this.address))) {
 			assertThat(cluster("create", "--dry-run", "--interface", this.address, "--port", "" + member.getLocalPort())
 				.err()).contains("is not available");
 			Invitation invitation = new Invitation("deblox", this.port, this.memberPort,

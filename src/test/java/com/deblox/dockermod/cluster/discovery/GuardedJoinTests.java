@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DeadlineWatch;
 import com.deblox.dockermod.base.settings.TemporaryStartException;
@@ -74,8 +75,8 @@ class GuardedJoinTests {
 	@Test
 	void startWhenMinorityHasAnotherSecretStartsCluster() throws Exception {
 		HazelcastInstance other = TestMembers.start("other", null, new ClusterSecret("the secret of last year"));
-		List<Integer> ports = List.of(other.getCluster().getLocalMember().getAddress().getPort(), freePort(),
-				freePort());
+		List<Integer> ports = List.of(other.getCluster().getLocalMember().getAddress().getPort(), TestPorts.reserve(),
+				TestPorts.reserve());
 		try (ExecutorService both = Executors.newVirtualThreadPerTaskExecutor()) {
 			Future<HazelcastInstance> a = both.submit(() -> TestMembers.start("a", ports.get(1), ports,
 					TestMembers.SECRET, GuardedJoinTests::searchBriefly));
@@ -92,7 +93,7 @@ class GuardedJoinTests {
 
 	@Test
 	void startWhenAddressIsSilentStartsCluster() throws IOException {
-		try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+		try (ServerSocket silent = new ServerSocket(TestPorts.reserve(), 50, InetAddress.getLoopbackAddress());
 				DeadlineWatch watch = new DeadlineWatch()) {
 			DeadlineWatch hasty = mock();
 			given(hasty.watch(any(), any()))
@@ -117,12 +118,6 @@ class GuardedJoinTests {
 	/** Hazelcast repeats a search that was too short. */
 	private static void searchBriefly(Config config) {
 		config.getAdvancedNetworkConfig().getJoin().getTcpIpConfig().setConnectionTimeoutSeconds(1);
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return free.getLocalPort();
-		}
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,9 +18,9 @@ class ReachableMembersTests {
 
 	@Test
 	void filterKeepsListeningAddresses() throws IOException {
-		try (ServerSocket open = new ServerSocket(0, 1, LOOPBACK)) {
+		try (ServerSocket open = new ServerSocket(TestPorts.reserve(), 1, LOOPBACK)) {
 			String there = "127.0.0.1:" + open.getLocalPort();
-			String gone = "127.0.0.1:" + closedPort();
+			String gone = "127.0.0.1:" + TestPorts.reserve();
 			Set<String> members = Set.of("10.0.0.1:5701");
 			assertThat(new ReachableMembers(() -> members, Set::of, 5701).filter(List.of(gone, there, "10.0.0.1")))
 				.containsExactly(there, "10.0.0.1");
@@ -39,12 +40,6 @@ class ReachableMembersTests {
 		assertThat(members.filter(all)).containsExactly("10.0.0.9");
 		listening.add("10.0.0.3:5701");
 		assertThat(members.filter(all)).isEqualTo(all);
-	}
-
-	private static int closedPort() throws IOException {
-		try (ServerSocket closed = new ServerSocket(0, 1, LOOPBACK)) {
-			return closed.getLocalPort();
-		}
 	}
 
 }

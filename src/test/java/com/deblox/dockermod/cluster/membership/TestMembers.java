@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.engine.DeadlineWatch;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -92,7 +93,13 @@ public final class TestMembers {
 		Config config = new Config();
 		config.setProperty("hazelcast.wait.seconds.before.join", "0");
 		config.setProperty("hazelcast.partition.count", "11");
-		config.getNetworkConfig().setPort(port).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+		// the others still call a member that has left, and must reach no member of
+		// another test
+		config.getNetworkConfig()
+			.setPort((port != 0) ? port : TestPorts.reserve())
+			.getInterfaces()
+			.setEnabled(true)
+			.addInterface("127.0.0.1");
 		JoinConfig join = config.getNetworkConfig().getJoin();
 		join.getMulticastConfig().setEnabled(false);
 		join.getTcpIpConfig().setEnabled(true);

@@ -10,6 +10,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
+import com.deblox.dockermod.TestPorts;
+
 /**
  * Records the traffic between two nodes, and can change it.
  */
@@ -27,7 +29,7 @@ public final class RecordingProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public RecordingProxy(int target) throws IOException {
-		this.port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+		this.port = new ServerSocket(TestPorts.reserve(), 50, InetAddress.getLoopbackAddress());
 		Thread.ofVirtual().start(() -> {
 			while (!this.port.isClosed()) {
 				try {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class ProxyRelayTests {
 
 	@BeforeEach
 	void open() throws IOException {
-		this.proxy = new ServerSocket(0, 5, LOOPBACK);
+		this.proxy = new ServerSocket(TestPorts.reserve(), 5, LOOPBACK);
 		this.proxy.setSoTimeout(PATIENCE);
 		this.relay = relayTo(this.proxy.getLocalPort());
 		this.secret = secretOf(this.relay);

@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.ingress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
@@ -79,16 +79,17 @@ class TraefikFileTests {
 	@Test
 	void eachSiteGetsItsMiddlewaresOrNoRequests() throws Exception {
 		assumeTrue(Files.exists(Visitor.TRAEFIK), "'script/cluster ingress' installs Traefik");
-		HttpServer application = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", (exchange) -> {
-			try (exchange) {
-				exchange.getResponseHeaders().set("X-Seen", exchange.getRequestHeaders().entrySet().toString());
-				exchange.sendResponseHeaders(200, 0);
-				exchange.getResponseBody()
-					.write(("page " + exchange.getRequestURI() + " for "
-							+ exchange.getRequestHeaders().getFirst("X-User"))
-						.getBytes(StandardCharsets.UTF_8));
-			}
-		});
+		HttpServer application = HttpServer.create(new InetSocketAddress(LOOPBACK, TestPorts.reserve()), 0, "/",
+				(exchange) -> {
+					try (exchange) {
+						exchange.getResponseHeaders().set("X-Seen", exchange.getRequestHeaders().entrySet().toString());
+						exchange.sendResponseHeaders(200, 0);
+						exchange.getResponseBody()
+							.write(("page " + exchange.getRequestURI() + " for "
+									+ exchange.getRequestHeaders().getFirst("X-User"))
+								.getBytes(StandardCharsets.UTF_8));
+					}
+				});
 		application.start();
 		Process traefik = start(write(application.getAddress().getPort()));
 		try {
@@ -157,11 +158,9 @@ class TraefikFileTests {
 		SiteCertificate certificate = IngressBeans.certificate(SiteCertificate.OWN, "other.test", Instant.now());
 		List<Replica> replicas = new ArrayList<>();
 		for (String scheme : List.of("https", "h2c")) {
-			try (ServerSocket free = new ServerSocket(0, 0, LOOPBACK)) {
-				replicas.add(new Replica(scheme, "a", "", "shop", "web", new SiteAddress(scheme + ".test", ""), 1,
-						new Replica.Endpoint("", "", "127.0.0.1", free.getLocalPort(), null), true, null,
-						new Replica.Options(scheme, true), null));
-			}
+			replicas.add(new Replica(scheme, "a", "", "shop", "web", new SiteAddress(scheme + ".test", ""), 1,
+					new Replica.Endpoint("", "", "127.0.0.1", TestPorts.reserve(), null), true, null,
+					new Replica.Options(scheme, true), null));
 		}
 		Files.writeString(this.folder.resolve("pem"), certificate.chain() + certificate.key());
 		Path settings = Files.writeString(this.folder.resolve("nginx.conf"),
@@ -292,11 +291,8 @@ class TraefikFileTests {
 	}
 
 	private Process start(Path file) throws IOException {
-		try (ServerSocket free = new ServerSocket(0, 0, LOOPBACK);
-				ServerSocket plain = new ServerSocket(0, 0, LOOPBACK)) {
-			this.plainPort = plain.getLocalPort();
-			this.port = free.getLocalPort();
-		}
+		this.plainPort = TestPorts.reserve();
+		this.port = TestPorts.reserve();
 		ProcessBuilder traefik = new ProcessBuilder(Visitor.TRAEFIK.toString(), "--providers.file.filename=" + file,
 				"--providers.file.watch=false",
 				"--entryPoints." + TraefikFile.HTTP + ".address=127.0.0.1:" + this.plainPort,

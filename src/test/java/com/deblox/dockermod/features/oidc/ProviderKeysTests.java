@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
 import com.deblox.dockermod.cluster.membership.TestClock;
@@ -163,7 +164,7 @@ class ProviderKeysTests {
 	@Test
 	void checkWhenTheProviderHangsOrIsGoneSaysSo() throws IOException {
 		String issuer;
-		try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket silent = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			issuer = "http://127.0.0.1:" + silent.getLocalPort();
 			assertThat(examine(issuer, this.http, SHORT).get(ProviderCheck.PROBLEM))
 				.endsWith("does not answer in time");
@@ -177,7 +178,8 @@ class ProviderKeysTests {
 		Path authority = folder.resolve("ca.pem");
 		TestAuthority.Issued issued = new TestAuthority("CN=company").write(authority)
 			.issue("CN=login", KeyPurposeId.id_kp_serverAuth);
-		HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		HttpsServer server = HttpsServer
+			.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
 		server
 			.setHttpsConfigurator(new HttpsConfigurator(SslBundle
 				.of(new PemSslStoreBundle(

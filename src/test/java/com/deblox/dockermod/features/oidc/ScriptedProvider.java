@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.TestPorts;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -58,7 +59,8 @@ final class ScriptedProvider implements AutoCloseable {
 
 	ScriptedProvider() {
 		try {
-			this.server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+			this.server = HttpServer
+				.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), TestPorts.reserve()), 0);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -84,7 +85,7 @@ class NameRelayTests {
 
 	@Test
 	void processKeepsNoOtherSocketComesBackAndEndsWithItsLastRoute() throws IOException {
-		try (ServerSocket other = new ServerSocket(0)) {
+		try (ServerSocket other = new ServerSocket(TestPorts.reserve())) {
 			assertThat(other.isBound()).isTrue();
 			this.relay.update(this.routes);
 			await().ignoreExceptions().until(() -> files(processes().getFirst()) == 4);

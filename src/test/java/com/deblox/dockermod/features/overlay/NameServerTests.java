@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import javax.naming.NamingException;
 import javax.naming.directory.InitialDirContext;
 
+import com.deblox.dockermod.TestPorts;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -32,8 +33,8 @@ class NameServerTests {
 		return Awaitility.await()
 			.pollDelay(Duration.ZERO)
 			.ignoreExceptions()
-			.until(() -> NameServer.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), names),
-					Objects::nonNull);
+			.until(() -> NameServer.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
+					names), Objects::nonNull);
 	}
 
 	private static @Nullable List<byte[]> find(DnsQuestion question) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
@@ -60,7 +61,8 @@ class WebhookTests {
 
 	@BeforeEach
 	void listen() throws IOException {
-		this.receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		this.receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
+				0);
 		this.receiver.createContext("/secret", (exchange) -> {
 			this.received.add(JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes()));
 			if (this.status != 0) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Requests;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -31,7 +32,7 @@ final class IndexRegistry implements AutoCloseable {
 	volatile boolean redirects;
 
 	IndexRegistry() throws IOException {
-		this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+		this.server = new ServerSocket(TestPorts.reserve(), 50, InetAddress.getLoopbackAddress());
 		Thread.ofPlatform().daemon().start(() -> {
 			while (!this.server.isClosed()) {
 				try (Socket socket = this.server.accept()) {

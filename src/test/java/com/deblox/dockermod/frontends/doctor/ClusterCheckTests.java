@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.linux.FirewallKind;
@@ -38,7 +39,7 @@ class ClusterCheckTests {
 
 	@BeforeAll
 	static void start() throws IOException {
-		alone = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.2"));
+		alone = new ServerSocket(TestPorts.reserve(), 50, InetAddress.getByName("127.0.0.2"));
 		Config config = new Config("doctor").setProperty("hazelcast.logging.type", "none")
 			.setProperty("hazelcast.phone.home.enabled", "false");
 		config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.docker.DockerBridges;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.findings.Finding.Severity;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -50,9 +50,7 @@ class HostCheckTests {
 	@BeforeEach
 	void host() throws IOException {
 		this.docker = answering(MODERN);
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			this.freePort = free.getLocalPort();
-		}
+		this.freePort = TestPorts.reserve();
 		Files.createDirectories(this.folder.resolve("config"));
 		Files.createDirectories(this.folder.resolve("templates"));
 		Files.writeString(this.folder.resolve("hazelcast.yaml"), "hazelcast:\n  network:\n    port:\n      port: 1\n");
@@ -74,7 +72,8 @@ class HostCheckTests {
 	}
 
 	private static HttpServer answering(String body) throws IOException {
-		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		HttpServer server = HttpServer
+			.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
 		server.createContext("/", (exchange) -> {
 			byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
 			exchange.sendResponseHeaders(200, bytes.length);
@@ -186,7 +185,7 @@ class HostCheckTests {
 
 	@Test
 	void checkWhenDaemonHangsFindsError() throws IOException {
-		try (ServerSocket hanging = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket hanging = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			Thread.ofVirtual().start(() -> {
 				try (Socket socket = hanging.accept()) {
 					socket.getOutputStream()
@@ -219,8 +218,8 @@ class HostCheckTests {
 	@Test
 	void checkWhenPortForTlsIsInUseFindsWarning() throws IOException {
 		int port = listening("");
-		settings("tcp://127.0.0.1:" + this.docker.getAddress().getPort(), TestSocketUtils.findAvailableTcpPort(),
-				"127.0.0.1", "tls-port: " + port + "\n");
+		settings("tcp://127.0.0.1:" + this.docker.getAddress().getPort(), TestPorts.reserve(), "127.0.0.1",
+				"tls-port: " + port + "\n");
 		Finding finding = only();
 		assertThat(finding.check()).isEqualTo("tls");
 		assertThat(finding.what()).contains(":" + port);

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.TestPorts;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -27,7 +28,8 @@ final class OtlpReceiver implements AutoCloseable {
 	}
 
 	static OtlpReceiver start() throws IOException {
-		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		HttpServer server = HttpServer
+			.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()), 0);
 		OtlpReceiver receiver = new OtlpReceiver(server);
 		server.createContext("/v1/traces", receiver::receive);
 		server.start();

@@ -2,8 +2,6 @@ package com.deblox.dockermod.server.observability;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.LabNode;
 import tools.jackson.databind.JsonNode;
@@ -50,7 +49,7 @@ final class Prometheus implements AutoCloseable {
 			Files.writeString(folder.resolve("rules.yml"),
 					Files.readString(RULES).replaceAll("(?m)^( *for:) .*$", "$1 2s"));
 			Files.writeString(folder.resolve("prometheus.yml"), configuration(nodes));
-			int port = freePort();
+			int port = TestPorts.reserve();
 			Process process = new ProcessBuilder("prometheus", "--config.file=prometheus.yml",
 					"--storage.tsdb.path=data", "--web.listen-address=127.0.0.1:" + port)
 				.directory(folder.toFile())
@@ -71,12 +70,6 @@ final class Prometheus implements AutoCloseable {
 		return Files.readString(RULES.resolveSibling("prometheus.yml"))
 			.replaceAll("_interval: \\w+", "_interval: 1s")
 			.replaceAll("targets: .*", targets);
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return socket.getLocalPort();
-		}
 	}
 
 	/**

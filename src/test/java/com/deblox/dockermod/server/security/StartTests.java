@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ class StartTests {
 
 	@Test
 	void startWhenPortForTlsIsTakenWarnsOnce(CapturedOutput output) throws IOException {
-		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress());
 				ConfigurableApplicationContext node = SpringApplication.run(ServedApplication.class, "--server.port=0",
 						"--dockermod.socket=", "--" + TOKEN, "--dockermod.security.secret=long-enough-secret",
 						"--dockermod.tls.port=" + taken.getLocalPort())) {

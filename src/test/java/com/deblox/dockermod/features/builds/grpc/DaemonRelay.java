@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.lab.LabDaemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +35,7 @@ final class DaemonRelay implements Closeable {
 
 	private static final String UPGRADE = "Connection: Upgrade\r\nUpgrade: h2c\r\n\r\n";
 
-	private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
+	private final ServerSocket listener = new ServerSocket(TestPorts.reserve(), 50, InetAddress.ofLiteral("127.0.0.1"));
 
 	private final MemoryBudget budget = new MemoryBudget(24 * 1024 * 1024);
 

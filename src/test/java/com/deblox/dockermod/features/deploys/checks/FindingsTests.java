@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
@@ -98,7 +99,7 @@ class FindingsTests {
 
 	@Test
 	void portOfTheNodeIsRefusedUnlessTheProjectHasItOrGetsAnother() throws IOException {
-		try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+		try (ServerSocket node = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
 			int port = node.getLocalPort();
 			String model = "{'services': {'web': {'ports': [{'published': '" + port + "'}]}}}";
 			assertThatThrownBy(() -> conflicts("", model).checkPorts(Set.of(port), Map.of()))

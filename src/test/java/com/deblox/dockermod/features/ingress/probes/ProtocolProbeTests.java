@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
+import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +27,7 @@ class ProtocolProbeTests {
 	}
 
 	private static Optional<String> probe(String answer) throws IOException {
-		try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+		try (ServerSocket server = new ServerSocket(TestPorts.reserve(), 0, InetAddress.ofLiteral("127.0.0.1"))) {
 			Thread.startVirtualThread(() -> {
 				while (!server.isClosed()) {
 					try (Socket socket = server.accept()) {
