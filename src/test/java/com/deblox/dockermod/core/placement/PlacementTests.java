@@ -127,7 +127,7 @@ class PlacementTests {
 		assertThat(this.cluster.placement.candidates(order).filters()).extracting(PlacementFilter::name)
 			.containsOnly("asked-for", "up", "registered", "draining", "testcontainers", "platform", "container",
 					"volume", "constraint", "affinity", "network", "overlay", "address", "guard", "port", "reservation",
-					"disk", "version");
+					"disk");
 	}
 
 	@Test
