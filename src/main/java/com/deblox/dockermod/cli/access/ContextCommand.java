@@ -159,21 +159,21 @@ public final class ContextCommand implements Callable<Integer> {
 		if (address.isSsh() && !learnServer(folder)) {
 			out.printNow(
 					"The context " + this.name + " leads to " + address + ". Repeat this command once that is fixed.");
-			return ExitStatus.SUCCESS;
+			return ExitStatus.PARTIAL;
 		}
 		out.print("The context " + this.name + " is the cluster, through the node at " + address + ":");
 		out.printNow("  " + String.join(" ", docker) + " --context " + this.name + " ps");
 		return ExitStatus.SUCCESS;
 	}
 
-	/** Tries the login, and only warns if that fails: its server may come up later. */
+	/** Tries the login. The context stays if that fails: its server may come up later. */
 	private boolean learnServer(@Nullable Path folder) {
 		try {
 			KnownServers.learn(new DockerFolder(configIn(folder)), this.name, this.parent.node());
 			return true;
 		}
 		catch (CommandException ex) {
-			this.parent.err().printNow("Warning: " + ex.getMessage());
+			this.parent.err().printNow(String.valueOf(ex.getMessage()));
 			return false;
 		}
 	}

@@ -287,9 +287,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Returns the change for a container. An init service that the client has not chosen
-	 * gets the new image if a chosen container has the init service's image, and the new
-	 * variables if the whole project gets them.
+	 * Returns the change for a container. An unchosen init service gets the new image of
+	 * a chosen container with its image, and the new variables of the whole project.
 	 */
 	private ObjectNode changeOf(ContainerDetails container) {
 		ObjectNode change = this.order.change().deepCopy();

@@ -254,10 +254,10 @@ class KnownServersTests {
 	}
 
 	@Test
-	void contextWhenItsLoginFailsWarnsAndNamesTheGroup() throws IOException {
+	void contextWhenItsLoginFailsSaysSoAndNamesTheGroup() throws IOException {
 		off("c");
-		assertThat(this.laptop.succeed("--node ssh://admin@c context shop")).startsWith("Warning: No node answers")
-			.contains("the group docker");
+		assertThat(this.laptop.run("--node ssh://admin@c context shop")).isEqualTo(4);
+		assertThat(this.laptop.err).startsWith("No node answers").contains("the group docker");
 		assertThat(this.laptop.out).doesNotContain("is the cluster");
 	}
 
