@@ -566,6 +566,7 @@
 							<executable>script/build-page</executable>
 							<arguments>
 								<argument>${project.build.outputDirectory}</argument>
+								<argument>${project.version}</argument>
 							</arguments>
 						</configuration>
 					</execution>

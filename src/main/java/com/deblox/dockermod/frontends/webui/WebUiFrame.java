@@ -60,7 +60,8 @@ final class WebUiFrame {
 		if (!this.enabled) {
 			return "This node serves no web UI, since its setting dockermod.page.enabled is false: use another node";
 		}
-		return this.template.isEmpty() ? "This node was built without the web UI: build it without -Dpage.skip" : null;
+		return this.template.isEmpty()
+				? "This node was built without the web UI: build it with Node.js, and without -Dpage.skip" : null;
 	}
 
 	/**
