@@ -130,6 +130,7 @@ class MonitoringTests implements ReleasedNodeContract, SecondUserContract {
 		assertThat(samples).allSatisfy((name) -> assertThat(name).containsPattern("^(dockermod|jvm|process|system)_"));
 	}
 
+	@Slow
 	@Test
 	void metricsWhenPathsDifferAddNoSeries() {
 		send("POST", "/", CALLER, "{\"action\":\"nobody-knows\"}");

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.Slow;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import static org.awaitility.Awaitility.await;
  * Pins the work of the most frequent requests, because times are too noisy to show that a
  * feature has added to it. If a change needs another number here, its commit says why.
  */
+@Slow
 class RequestWorkTests {
 
 	private static final int TIMES = 60;

@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.linux.SocketAccess;
 import com.deblox.dockermod.cli.connection.NodeAddress;
@@ -51,6 +52,7 @@ class DockerModCommandTests {
 		assertThat(DockerModCommand.isCommand("--node=http://a:1", "ps")).isTrue();
 	}
 
+	@Slow(sample = { 1, 10, 20 })
 	@ParameterizedTest
 	@ValueSource(strings = { "nodes", "ps", "logs", "events", "audit", "move", "backups create", "backups restore",
 			"failover", "problems", "projects apply", "deploy", "rollback", "nodes rebalance", "nodes drain",

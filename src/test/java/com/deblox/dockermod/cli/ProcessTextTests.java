@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnOs(OS.LINUX)
 class ProcessTextTests {
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(strings = { "LANG=", "LC_ALL=C", "LANG=xx_XX.UTF-8", "LANG=C.UTF-8" })
 	void argumentsAndVariablesArriveAsTyped(String locale) throws IOException {

@@ -5,16 +5,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.cluster.membership.NodePool;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import org.junit.jupiter.api.Test;
-
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -41,6 +43,8 @@ public interface ReleasedNodeContract {
 
 	@Test
 	default void releasedMapsTopicsExecutorsAndAttributesExist() throws IOException {
+		// The executor of the barrier exists only after the first write.
+		node().getBean(NodePool.class).undrain(node().getBean(Nodes.class).self().value());
 		// Hazelcast adds this executor itself.
 		Released.assertListed("hazelcast", Inventory.hazelcast(node().getBean(HazelcastInstance.class)),
 				(entry) -> !entry.equals("executor default"));
@@ -56,6 +60,7 @@ public interface ReleasedNodeContract {
 		new CompactSamples((HazelcastInstanceProxy) node().getBean(HazelcastInstance.class)).assertKept();
 	}
 
+	@Slow
 	@Test
 	default void releasedCallsOfOtherNodesReachTheirHandlers() throws IOException {
 		Engine host = node().getBean("hostEngine", Engine.class);

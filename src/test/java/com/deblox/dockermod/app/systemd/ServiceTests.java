@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import org.apache.catalina.connector.Connector;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +30,7 @@ import static org.awaitility.Awaitility.await;
  * which is no reason to restart it.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Slow
 class ServiceTests {
 
 	@TempDir

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public class CheckedBackupTests {
 		return archive.toByteArray();
 	}
 
+	@Slow
 	@Test
 	void backupWithSeveralListsPassesUnchanged() throws IOException {
 		byte[] archive = backup(many());
@@ -68,6 +70,7 @@ public class CheckedBackupTests {
 			.withMessageContaining("the manifest's checksum");
 	}
 
+	@Slow
 	@Test
 	void backupThatLacksAWholeListWithItsFilesOrItsEndIsFound() throws IOException {
 		String archive = text(backup(many()));
@@ -78,6 +81,7 @@ public class CheckedBackupTests {
 			.withMessageContaining("does not end with its manifest");
 	}
 
+	@Slow
 	@Test
 	void olderBackupPassesWithAnyNumberOfFiles() throws IOException {
 		ByteArrayOutputStream archive = new ByteArrayOutputStream();

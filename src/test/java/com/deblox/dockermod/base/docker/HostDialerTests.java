@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import com.deblox.dockermod.Slow;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import static org.mockito.Mockito.mock;
 
 class HostDialerTests {
 
+	@Slow
 	@Test
 	void dialSkipsAnAddressThatIsDownAndKeepsToTheOneThatAnswers() throws IOException {
 		InetAddress first = InetAddress.ofLiteral("192.0.2.1");

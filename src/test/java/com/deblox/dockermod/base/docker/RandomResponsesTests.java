@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ class RandomResponsesTests {
 	private static final List<String> BROKEN_CHUNKS = List.of("", "5", "5\r\nab", "x\r\n", "\r\n", "-1\r\n",
 			"ffffffffffffffffffff\r\n", "2\r\nabc\r\n0\r\n\r\n", "1\r\na\r\n");
 
-	private final long seed = new Random().nextLong();
+	private final long seed = QuickRun.seed();
 
 	private final Random random = new Random(this.seed);
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -74,6 +75,7 @@ class SlowDaemonTests {
 		assertThat(calls).as("more than the daemon may get at once").allMatch((call) -> call.join() == 200);
 	}
 
+	@Slow
 	@Test
 	void executeWhenDaemonHangsEndsAtOnceOnlyWhenItCountsAsDown() {
 		watch(Duration.ofSeconds(1));

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.Slow;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,7 @@ class TarReaderTests {
 	}
 
 	/** The library allocates only for the bytes that it has read. */
+	@Slow
 	@Test
 	void nextWhenHeadersAreEndlessStopsAtItsLimit() throws IOException {
 		byte[] sparse = join(extension('x', "25 GNU.sparse.realsize=9\n"), header('0', HUGE), ascii(HUGE + "\n"));

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.TestPorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class ConnectionOwnerTests {
 
 	@Test
 	void readWhenAnswerIsAnyBytesIsAnOwnerOrAnError() {
-		long seed = System.nanoTime();
+		long seed = QuickRun.seed();
 		Random random = new Random(seed);
 		for (int i = 0; i < 20_000; i++) {
 			byte[] answer = new byte[random.nextInt(140)];

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.server.security.TestAuthority;
 import com.sun.net.httpserver.HttpServer;
@@ -165,6 +166,7 @@ class OutgoingHttpTests {
 		}
 	}
 
+	@Slow(sample = { 1, 7, 13 })
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			''                  | example.com      | true

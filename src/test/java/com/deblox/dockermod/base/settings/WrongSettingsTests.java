@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -197,6 +198,7 @@ class WrongSettingsTests {
 	@TempDir
 	private Path folder;
 
+	@Slow(sample = { 1, 25, 50, 75, 100, 125 })
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = WRONG)
 	void startWhenASettingIsWrongEndsWithOneSentence(String setting, String value, String sentence,
@@ -204,6 +206,7 @@ class WrongSettingsTests {
 		assertRefused(SettingsAlone.application(), setting, value, sentence, output);
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = WRONG_OF_SPRING)
 	void startWhenASettingOfSpringBootIsWrongEndsWithOneSentence(String setting, String value, String sentence,
@@ -233,6 +236,7 @@ class WrongSettingsTests {
 		assertThat(tried).isEqualTo(settings());
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
@@ -297,6 +301,7 @@ class WrongSettingsTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void startWhenTheServersPortIsInUseIsATemporaryFailure(CapturedOutput output) throws IOException {
 		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
@@ -322,6 +327,7 @@ class WrongSettingsTests {
 		assertThat(failure != null).isEqualTo(refused);
 	}
 
+	@Slow
 	@Test
 	void mainWhenASettingIsWrongExitsWith78() throws IOException, InterruptedException {
 		Path said = this.folder.resolve("said");

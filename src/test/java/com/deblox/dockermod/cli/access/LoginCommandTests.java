@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
@@ -90,6 +91,7 @@ class LoginCommandTests {
 		assertThat(file()).hasContent(before);
 	}
 
+	@Slow
 	@Test
 	void loginGivesTheDockerCommandACertificateUntilLogout() throws IOException {
 		int port = TestPorts.reserve();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.QuickRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class ClusterRestoreTests {
 		// the last request only releases the lease
 		int requests = this.cluster.node.requests.size() - 1;
 		assertThat(requests).isGreaterThan(10);
-		for (int answered = 0; answered < requests; answered++) {
+		for (int answered = 0; answered < requests; answered += QuickRun.STRIDE) {
 			this.cluster.close();
 			this.cluster = new FakeBackupCluster("new");
 			this.host.connect(this.cluster);

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.base.settings.ProgramVersion;
@@ -35,6 +36,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A laptop's contexts and its downloaded command, with a whole node without a daemon. */
+@Slow
 class ContextsTests {
 
 	private static final String ADMIN = "a-token-of-administrators";

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +49,7 @@ class CompletionScriptTests {
 		assertThat(this.node.requests).isEmpty();
 	}
 
+	@Slow
 	@Test
 	void completesNamesFromNode() throws Exception {
 		assertThat(complete("drain --stop -t 5 ")).containsExactly("node1", "node2");

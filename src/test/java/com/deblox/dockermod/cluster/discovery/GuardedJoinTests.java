@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DeadlineWatch;
@@ -24,7 +25,6 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -72,6 +72,7 @@ class GuardedJoinTests {
 	}
 
 	/** After a power cut all hosts start at once, also one that missed a new secret. */
+	@Slow
 	@Test
 	void startWhenMinorityHasAnotherSecretStartsCluster() throws Exception {
 		HazelcastInstance other = TestMembers.start("other", null, new ClusterSecret("the secret of last year"));
@@ -91,6 +92,7 @@ class GuardedJoinTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void startWhenAddressIsSilentStartsCluster() throws IOException {
 		try (ServerSocket silent = new ServerSocket(TestPorts.reserve(), 50, InetAddress.getLoopbackAddress());

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager;
@@ -16,6 +17,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+@Slow
 class SlowHeartbeatsTests {
 
 	private final List<HazelcastInstance> members = new ArrayList<>(List.of(TestMembers.start("a", null)));

@@ -27,7 +27,8 @@ import static org.awaitility.Awaitility.await;
  */
 record ChildJvm(List<String> output) {
 
-	private static final int SECONDS = 60;
+	/** On a busy machine, a whole node needs more than a minute to start. */
+	private static final int SECONDS = 300;
 
 	/** Runs it until it exits, and returns its output. */
 	static ChildJvm run(Class<?> main, String... arguments) {

@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.HexFormat;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.cluster.transport.RecordingProxy;
@@ -45,6 +46,7 @@ class MemberPortTests {
 		this.a.close();
 	}
 
+	@Slow
 	@Test
 	void joinWhenSecretIsUnknownFails() {
 		Config config = Stranger.config()
@@ -67,6 +69,7 @@ class MemberPortTests {
 	 * With such a connection an attacker could read and change the shared maps, receive
 	 * the member's requests, and split the cluster.
 	 */
+	@Slow
 	@Test
 	void connectWhenMemberIsImpersonatedFails() throws InterruptedException {
 		this.b.engine.answers(200, "from b");
@@ -79,6 +82,7 @@ class MemberPortTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void readWhenPacketClaimsTwoGigabytesKeepsNodeRunning() throws IOException {
 		Address address = member(this.a).getAddress();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,7 @@ class NodeNameInLogsTests {
 		assertThat(lines.getLast().at("/trace/id").isMissingNode()).isTrue();
 	}
 
+	@Slow
 	@Test
 	void startWhenFormatIsEcsWritesOnlyJsonWithoutSecrets() {
 		ChildJvm node = ChildJvm.runUntil("Started DockerModApplication", DockerModApplication.class, JSON,

@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.discovery.MemberList;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TcpIpConfig;
@@ -45,6 +46,7 @@ class StartedApartTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void memberThatMergesAcknowledgesTheBackupsOfTheOthers() {
 		TestNode returning = TestNode.start("a", null, this::configureMembers, StartedApartTests::failWithoutBackups);

@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -95,6 +96,7 @@ class PeerRequestHandlerTests {
 		assertThat(ran).isFalse();
 	}
 
+	@Slow
 	@Test
 	void connectWhenMemberIsAClientFails() {
 		ClientConfig config = new ClientConfig();

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.StreamTransports;
 import com.deblox.dockermod.base.tasks.TaskClock;
 import com.deblox.dockermod.cluster.hazelcast.LocalMember;
@@ -86,6 +87,7 @@ class RejoinWatchTests {
 		assertThat(this.nodes).map(Watched::id).isEqualTo(ids);
 	}
 
+	@Slow
 	@Test
 	void checkWhenMoveHangsReportsItAndRestartsAfterTwoMinutes() {
 		Watched a = start("a");
@@ -110,6 +112,7 @@ class RejoinWatchTests {
 		assertThat(c.node.notices.has(HostNotice.Kind.APART)).isFalse();
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(strings = { "one member is out of reach, or older", "another secret" })
 	void checkWhenLargerPartWouldNotKeepNodeNeitherMovesNorRestarts(String obstacle) {

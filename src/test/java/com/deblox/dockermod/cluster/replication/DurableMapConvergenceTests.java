@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestTasks;
@@ -57,6 +58,7 @@ class DurableMapConvergenceTests {
 		this.shared = cluster.nodeA.hazelcast.getMap(this.name);
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest(name = "seed {0}")
 	@ValueSource(longs = { 1, 2, 3 })
 	void nodesThatWroteApartAgreeInMemoryAndOnDisk(long seed, @TempDir Path folder) {

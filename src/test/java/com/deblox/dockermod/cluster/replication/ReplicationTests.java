@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
@@ -53,6 +54,7 @@ class ReplicationTests {
 		this.live.forEach(ShardHost::close);
 	}
 
+	@Slow
 	@Test
 	void joinRestartAndLossCostWhatHasChanged() throws InterruptedException {
 		ShardHost d = start("d");
@@ -74,6 +76,7 @@ class ReplicationTests {
 		assertThat(read(this.b)).isBetween(2, 10);
 	}
 
+	@Slow
 	@Test
 	void lossWhenOnlyOneNodeHasTheLastChangesSpreadsThem() throws InterruptedException {
 		Runnable hear = this.b.deafen();
@@ -92,6 +95,7 @@ class ReplicationTests {
 		allAreRight();
 	}
 
+	@Slow
 	@Test
 	void restartWhenTheClockWasSetBackReplacesTheShard() throws InterruptedException {
 		ShardVersion ahead = new ShardVersion(Long.MAX_VALUE / 2, 5);
@@ -103,6 +107,7 @@ class ReplicationTests {
 		assertThat(this.b.shards.version(back.name())).isGreaterThan(ahead);
 	}
 
+	@Slow
 	@Test
 	void mergeAfterChangesOnBothSidesSendsOnlyThese() {
 		Runnable hearA = this.a.deafen();
@@ -123,6 +128,7 @@ class ReplicationTests {
 		assertThat(read(this.b)).isLessThan(ITEMS / 10);
 	}
 
+	@Slow
 	@Test
 	void awaitPeersEndsWhenAllHaveTheChangeOrCannotTakeIt() {
 		for (int i = 0; i < 50; i++) {
@@ -168,6 +174,7 @@ class ReplicationTests {
 		allAreRight();
 	}
 
+	@Slow
 	@Test
 	void twinWithTheSameNameWritesTheShardOnlyAfterTheFirstHasLeft() throws InterruptedException {
 		ShardHost twin = new ShardHost("c", this.a);

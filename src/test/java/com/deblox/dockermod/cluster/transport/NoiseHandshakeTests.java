@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.KeyAgreement;
 
+import com.deblox.dockermod.Slow;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +80,7 @@ class NoiseHandshakeTests {
 		assertDoesNotDecrypt(receiver, first);
 	}
 
+	@Slow
 	@Test
 	void decryptAfterAMillionMessagesFollowsTheChangeOfKeys() throws GeneralSecurityException {
 		NoiseCipher sender = new NoiseCipher(KEY);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DeadlineWatch;
 import com.deblox.dockermod.cluster.transport.NodeHandshake.Purpose;
 import com.deblox.dockermod.cluster.transport.RefusedHandshakeException.Reason;
@@ -157,6 +158,7 @@ class SecureConnectionTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void acceptWhenOtherSideIsSilentClosesConnection() throws IOException {
 		this.port.serve(SecureConnectionTests::echo);

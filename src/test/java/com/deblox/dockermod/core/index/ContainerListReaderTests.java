@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class ContainerListReaderTests {
 
 	@Test
 	void readWhenFieldsHaveOtherTypesKeepsItsPlace() {
-		long seed = System.nanoTime();
+		long seed = QuickRun.seed();
 		Random random = new Random(seed);
 		for (int i = 0; i < 2000; i++) {
 			String odd = "{%s,\"Id\":\"odd\",%s}".formatted(field(random, 3), field(random, 3));

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.KnownHosts;
@@ -74,12 +75,17 @@ class OtherHostsFileTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void changesAreAppendedAndOutlastAPowerFailure() throws IOException {
 		Path path = this.folder.resolve("other-hosts");
 		List<String> atFailure;
-		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
-			addContainers(IndexChanges.MOST + 1);
+		try (TestNode a = TestNode.start("a", null); OtherHostsFile file = open(a)) {
+			// a write in the middle would leave the rest of these changes for the next
+			// one
+			synchronized (file) {
+				addContainers(IndexChanges.MOST + 1);
+			}
 			await().until(() -> stored().containers().size() == IndexChanges.MOST + 2);
 			String first = Files.readAllLines(path).getFirst();
 			long size = Files.size(path);

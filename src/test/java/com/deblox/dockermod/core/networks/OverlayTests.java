@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.labels.Labels;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class OverlayTests {
 	private static final String LABEL = """
 			{"subnet":"10.208.16.0/20","range":"10.208.16.0/20","subnet6":"fd00:1::/64","slice":63,"encrypted":true,"mtu":1370}""";
 
-	private final long seed = new Random().nextLong();
+	private final long seed = QuickRun.seed();
 
 	private final Random random = new Random(this.seed);
 

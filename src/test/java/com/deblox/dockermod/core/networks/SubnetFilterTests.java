@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -120,7 +121,7 @@ class SubnetFilterTests {
 
 	@Test
 	void findNeverOverlapsWhatIsTaken() throws IOException {
-		long seed = new Random().nextLong();
+		long seed = QuickRun.seed();
 		Random random = new Random(seed);
 		for (int i = 0; i < 200; i++) {
 			this.subnets.clear();

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
+import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Random combinations of the fields of a create spec, with a model of the way in which a
  * daemon mixes them with an image. {@code RecreationLabTests} has real daemons.
  */
+@Slow
 class FieldCombinationsTests {
 
 	private static final JsonNode FIRST = image("/data/old", "1000", "80", "sleep");
@@ -26,7 +29,7 @@ class FieldCombinationsTests {
 	private static final Set<String> REWRITTEN = Set.of("NetworkMode", "Dns", "RestartPolicy", "ConsoleSize", "Binds",
 			"Mounts");
 
-	private final long seed = new Random().nextLong();
+	private final long seed = QuickRun.seed();
 
 	private final Random random = new Random(this.seed);
 

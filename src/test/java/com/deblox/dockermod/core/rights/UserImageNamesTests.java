@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -41,6 +42,7 @@ class UserImageNamesTests {
 			.collect(Collectors.joining());
 	}
 
+	@Slow
 	@Test
 	void twoOwnersNeverShareAPrefix() {
 		List<String> owners = Stream

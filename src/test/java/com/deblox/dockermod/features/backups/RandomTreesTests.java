@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -47,6 +48,7 @@ class RandomTreesTests {
 		return (seed != null) ? LongStream.of(Long.parseLong(seed)) : LongStream.of(1, 20);
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest(name = "DOCKERMOD_SEED={0}")
 	@MethodSource("seeds")
 	void treesAreEqualAfterABackupAndAfterAMove(long seed) throws Exception {

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.features.deploys.ProjectEraser;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
@@ -64,6 +65,7 @@ class RestorePlanTests {
 	}
 
 	/** A plan fails with an unexpected exception if it reads what nobody has asked. */
+	@Slow
 	@Test
 	void surveyCollectsAllThatThePlanReadsWhenRowsAreMixed() throws IOException {
 		List<String> rows = rows().map((row) -> String.valueOf(row.get()[0])).toList();

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -50,6 +51,7 @@ class SwapScriptTests {
 					"former/volumes/one/rows:today");
 	}
 
+	@Slow(sample = { 2, 9 })
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14 })
 	void rollbackAfterACrashBringsAllBackAndSparesNewFiles(int crash) throws Exception {

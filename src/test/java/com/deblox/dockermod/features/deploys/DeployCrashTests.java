@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -21,12 +23,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DeployCrashTests {
 
+	@Slow(sample = 4)
 	@ParameterizedTest
 	@CsvSource({ "site.conf, 2, false", "site.conf, 2, true", "site.conf, BAD, false", "site.conf, BAD, true",
 			"site/logo, 2, true", "site/logo, BAD, false" })
 	void crashAtAnyStepLeavesOneVersion(String mounted, String version, boolean reboots) {
 		Set<String> outcomes = new HashSet<>();
-		for (int step = 1;; step++) {
+		for (int step = 1;; step += QuickRun.STRIDE) {
 			Shop shop = Shop.running(mounted);
 			shop.host.failAt(step, true);
 			shop.deploy(version);
@@ -51,10 +54,11 @@ class DeployCrashTests {
 		assertThat(outcomes).isEqualTo(version.equals("BAD") ? Set.of("1") : Set.of("1", "2"));
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource({ "site.conf, 2", "site.conf, BAD", "site/logo, BAD" })
 	void refusalOfAnyCallLeavesOneVersionAndNoFalseReport(String mounted, String version) {
-		for (int call = 1;; call++) {
+		for (int call = 1;; call += QuickRun.STRIDE) {
 			Shop shop = Shop.running(mounted);
 			shop.host.failAt(call, false);
 			String error = shop.deploy(version);
@@ -72,7 +76,7 @@ class DeployCrashTests {
 
 	@Test
 	void crashWhileTheOwnFolderGetsItsSnapshotBackLosesNoFile() {
-		for (int step = 1;; step++) {
+		for (int step = 1;; step += QuickRun.STRIDE) {
 			Shop shop = Shop.checkedOut("site/logo");
 			assertThat(shop.deploy("1")).isEmpty();
 			shop.host.folder.clear();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
@@ -31,6 +32,7 @@ class FolderDecisionsTests {
 			    "depends_on": {"db": {"condition": "service_started"}}}}}
 			""";
 
+	@Slow(sample = { 1, 13, 25 })
 	@ParameterizedTest
 	@CsvFileSource(resources = "/folder-decisions.txt", delimiter = '|')
 	void deployDecidesAsTheTableSays(String before, String origin, String contents, String expected) throws Exception {

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.features.backups.ShopData;
 import org.junit.jupiter.api.Test;
@@ -22,11 +24,12 @@ import static org.awaitility.Awaitility.await;
  */
 class RestoreCrashTests {
 
+	@Slow(sample = 3)
 	@ParameterizedTest
 	@CsvSource({ "START, true", "REPLACE, true", "REPLACE_THAT_FAILS, false", "UNDO, false" })
 	void crashAtAnyStepLeavesOneVersionWithItsData(ShopRestore.Kind kind, boolean reboots) {
 		Set<String> outcomes = new HashSet<>();
-		for (int step = 1;; step++) {
+		for (int step = 1;; step += QuickRun.STRIDE) {
 			ShopRestore restore = ShopRestore.of(kind);
 			restore.host.failAt(step, true);
 			restore.run();
@@ -52,11 +55,12 @@ class RestoreCrashTests {
 		}
 	}
 
+	@Slow(sample = 3)
 	@ParameterizedTest
 	@CsvSource({ "START", "START_WITH_SEVERAL", "REPLACE" })
 	void refusalOfAnyCallLeavesTheDataThatTheOutcomeReports(ShopRestore.Kind kind) {
 		Set<Boolean> keptDatabases = new HashSet<>();
-		for (int call = 1;; call++) {
+		for (int call = 1;; call += QuickRun.STRIDE) {
 			ShopRestore restore = ShopRestore.of(kind);
 			restore.host.failAt(call, false);
 			ProjectStarts.Outcome outcome = restore.run();

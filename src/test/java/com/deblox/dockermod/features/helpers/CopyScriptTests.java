@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
 import org.springframework.util.FileSystemUtils;
 
 import static com.deblox.dockermod.lab.OverlayLab.done;
@@ -80,6 +80,7 @@ class CopyScriptTests {
 		}
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest(name = "seed {0}")
 	@ValueSource(longs = { 1, 2, 3 })
 	void passesMakeTheTargetEqualAfterRandomChanges(long seed) throws Exception {
@@ -288,6 +289,7 @@ class CopyScriptTests {
 		assertThat(run(RESTORE + "(cd folders/shop; " + change + "); copy lacking folders/shop")).startsWith(path);
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "printf ro >db/rows", "rm -r db", "rm db/up; touch db/up", "rm site.conf; mkdir site.conf" })
@@ -296,6 +298,7 @@ class CopyScriptTests {
 			.containsExactly("compose.yaml", "link");
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			value = { "echo more >>db/rows | /shop/db/rows", "printf rx >db/rows | /shop/db/rows",

@@ -27,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Import({ Sites.class, SiteCheck.class })
 public class IngressBeans {
 
+	/** To derive its key takes longer than most tests. */
+	private static final CertificateAuthority AUTHORITY = CertificateAuthority.forSites("test");
+
 	@Bean
 	IngressStore ingressStore(TestNode node, Clock clock) throws IOException {
 		Path folder = Files.createTempDirectory(Path.of("target"), "ingress");
@@ -46,9 +49,8 @@ public class IngressBeans {
 
 	static SiteCertificate certificate(String source, String name, Instant now) {
 		KeyPair keys = CertificateAuthority.newKey();
-		return SiteCertificate.of(source, List
-			.of(CertificateAuthority.forSites("test").issueForSite(name, keys.getPublic(), now, Duration.ofDays(89))),
-				keys.getPrivate());
+		return SiteCertificate.of(source,
+				List.of(AUTHORITY.issueForSite(name, keys.getPublic(), now, Duration.ofDays(89))), keys.getPrivate());
 	}
 
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
@@ -33,6 +34,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Gives the file to a real Traefik on loopback, with each supported option of each
  * middleware.
  */
+@Slow
 class TraefikFileTests {
 
 	private static final Map<String, String> MIDDLEWARES = Map.of("password",

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -50,7 +51,7 @@ class OverlayReportTests {
 			"names":["db"],"links":{}}]}]}}"""
 		.formatted(ID, ID);
 
-	private final long seed = new Random().nextLong();
+	private final long seed = QuickRun.seed();
 
 	private final Random random = new Random(this.seed);
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
+import com.deblox.dockermod.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -168,6 +169,7 @@ class BusBadInputTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void clientWhenSilentIsDisconnectedUnlessItAnswersPings(CapturedOutput log) {
 		try (RawBus answering = RawBus.open(this.port, TOKEN)) {
@@ -229,6 +231,7 @@ class BusBadInputTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void clientWhenItReadsNothingIsDisconnected(CapturedOutput log) {
 		try (RawBus deaf = RawBus.deaf(this.port, TOKEN); RawBus other = RawBus.connected(this.port, TOKEN)) {
@@ -264,6 +267,7 @@ class BusBadInputTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void clientWhenItFloodsRequestsDoesNotAffectOthers() {
 		try (RawBus deaf = RawBus.deaf(this.port, TOKEN); RawBus other = RawBus.connected(this.port, TOKEN)) {

@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.capacity.AnswerBudget;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -68,6 +69,7 @@ class LongListsTests {
 	@TempDir
 	Path folder;
 
+	@Slow
 	@Test
 	void executeMergesAllRowsTheNewestFirstWithinAShareOfTheBudget() throws IOException {
 		generate(EACH, this.folder);

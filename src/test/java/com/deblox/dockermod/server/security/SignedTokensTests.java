@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.Set;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -68,6 +69,7 @@ class SignedTokensTests {
 		assertThat(verify(parts[0] + "." + base64(claims.replace("\"user\"", "\"admin\"")) + "." + parts[2])).isNull();
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(strings = { "none", "None", "HS384", "RS256", "ES256", "dir" })
 	void verifyWhenHeaderNamesAnotherAlgorithmReturnsNull(String algorithm) {

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.archive.CheckedBackup;
@@ -55,7 +56,7 @@ class BackupsTests {
 
 	private final TestHolds node = new TestHolds("a");
 
-	private final long seed = new Random().nextLong();
+	private final long seed = QuickRun.seed();
 
 	private final Random random = new Random(this.seed);
 

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class ChangedFilesTests {
 	@TempDir
 	private Path folder;
 
+	@Slow(sample = { 1, 6 })
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			touch log                             | echo line >>log      | log        |
