@@ -20,7 +20,7 @@ build_application() {
 
 # Compares contents and not dates: the jar has the date of the commit, and the files of a clone have the date of the cloning.
 build_if_changed() {
-  local sources built=$JAR.sources
+  local sources compiled built=$JAR.sources
   sources=$(digest_of_sources)
   if [[ ! -e $JAR ]]; then
     progress "building DockerMod (the first time, Maven fetches what it needs)"
@@ -33,12 +33,39 @@ build_if_changed() {
   need_node
   # The compiler leaves a processor for the web UI. Maven's own call waits for this one, and reports the errors.
   "$CLONE/script/build-page" --prepare >/dev/null 2>&1 9>&- &
+  compiled=$(sum_of_sources classes)
+  remove_unless_current classes "$compiled"
+  # Without classes of tests, no earlier change is left for script/test NAME to find.
+  [[ -e $CLONE/target/test-classes ]] || touch "$CLONE/target/compared"
   maven --quiet -Pjar -Dmaven.test.skip package || die "The build failed: see the messages above."
+  record_classes classes "$compiled"
   echo "$sources $(digest_of "$JAR")" >"$built"
 }
 
 digest_of_sources() {
   (cd "$CLONE" && find src/main pom.xml hazelcast.yaml script/build-page -path src/main/web/node_modules -prune -o -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum | cut -c1-64)
+}
+
+# The functions for current classes take the folder in target, classes or test-classes. They compare contents, so they also notice the work
+# of another compiler. Unlike md5sum, cksum is on each machine that runs the fast tests.
+sum_of_sources() {
+  local folders=(src/main/java)
+  [[ $1 == classes ]] || folders+=(src/test/java src/bench/java)
+  (cd "$CLONE" && find "${folders[@]}" pom.xml "$(jdk)/release" -type f -exec cksum {} + | LC_ALL=C sort | cksum)
+}
+
+sum_of_classes() {
+  (cd "$CLONE" && find "target/$1" -name '*.class' -exec cksum {} + | LC_ALL=C sort | cksum)
+}
+
+# record_classes FOLDER SUM notes that all classes were compiled together, from the sources that had this sum before the compiler began.
+record_classes() {
+  echo "$2 $(sum_of_classes "$1")" >"$CLONE/target/$1.sources"
+}
+
+# remove_unless_current FOLDER SUM removes all classes after any change, because a constant can pass it on through any number of classes.
+remove_unless_current() {
+  [[ -e $CLONE/target/$1 && $(cat "$CLONE/target/$1.sources" 2>/dev/null) == "$2 $(sum_of_classes "$1")" ]] || rm -rf "${CLONE:?}/target/$1"
 }
 
 digest_of() {

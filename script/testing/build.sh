@@ -68,9 +68,25 @@ build_package() {
   export DOCKERMOD_LAB_BUILT=1
 }
 
-remove_classes() {
-  rm -rf target/{classes,test-classes,maven-status}
-  touch target/compared
+# Compiles the product and the tests, each as a whole, unless its classes are those of today's sources.
+compile_all() {
+  local product tests
+  touch target/comparing
+  product=$(sum_of_sources classes)
+  tests=$(sum_of_sources test-classes)
+  remove_unless_current classes "$product"
+  remove_unless_current test-classes "$tests"
+  mv target/comparing target/compared
+  remove_resources target
+  quietly compiler maven "${ONLY_CHANGES[@]}" -Pjar test-compile
+  record_classes classes "$product"
+  record_classes test-classes "$tests"
+}
+
+# Maven copies the resources again, but removes none.
+remove_resources() {
+  mkdir -p "$1"/{classes,test-classes}
+  find "$1"/{classes,test-classes} -type f ! -name '*.class' ! -name spring-configuration-metadata.json -exec rm {} +
 }
 
 # Removes the classes below $1 whose source has changed or is gone, and the classes that use them, so that Maven compiles both. A class file
@@ -78,9 +94,7 @@ remove_classes() {
 remove_outdated_classes() {
   local changed class
   [[ ! pom.xml -nt $1/compared ]] || rm -rf "$1"/{classes,test-classes}
-  mkdir -p "$1"/{classes,test-classes}
-  # Maven copies the resources again, but removes none.
-  find "$1"/{classes,test-classes} -type f ! -name '*.class' ! -name spring-configuration-metadata.json -exec rm {} +
+  remove_resources "$1"
   changed=$(changed_classes "$1"/classes src/main/java && changed_classes "$1"/test-classes src/test/java src/bench/java)
   touch "$1/compared"
   [[ -n $changed ]] || return 0

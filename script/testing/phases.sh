@@ -5,6 +5,8 @@
 RESULTS=$CLONE/target/test-results
 RUNNING=()
 CLEAN_UP=:
+TICKER=
+TICK_SECONDS=20
 
 need_linux() {
   { [[ $(uname) == Linux ]] && shopt -q inherit_errexit 2>/dev/null; } ||
@@ -16,24 +18,42 @@ run() {
   mkdir -p "$CLONE/target"
   ! pid_in "$RESULTS/pid" >/dev/null || refuse "Another script/test runs in this clone: wait for its end, or use a second clone."
   rm -rf "$RESULTS"
-  mkdir "$RESULTS"
+  mkdir -p "$RESULTS/.running"
   remember_process $$ "$RESULTS/pid"
   FIRST_TICKS=$(grep -s '^cpu ' /proc/stat) || true
   trap 'exit 130' INT TERM
   trap 'end_run $?' EXIT
+  tick &
+  TICKER=$!
   "$@"
+}
+
+# Names the phases that run, because a compiler or a class can be silent for minutes.
+tick() {
+  local phases classes
+  while sleep "$TICK_SECONDS" >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
+    phases=$(cd "$RESULTS/.running" && printf '%s; ' *)
+    classes=$(find "$RESULTS" -name 'TEST-*.xml' 2>/dev/null | wc -l) || true
+    [[ $phases != '*; ' ]] || phases='preparations; '
+    if ((classes > 0)); then
+      progress "running: $phases$((classes)) classes have ended"
+    else
+      progress "running: ${phases%; }"
+    fi
+  done
 }
 
 end_run() {
   local pid
   trap '' INT TERM
-  for pid in ${RUNNING[@]+"${RUNNING[@]}"}; do
+  for pid in $TICKER ${RUNNING[@]+"${RUNNING[@]}"}; do
     kill_tree "$pid"
   done
   "$CLEAN_UP"
   print_slowest_classes
   [[ ! -e $RESULTS/phases ]] || { say 'Phases (some run at the same time):' && cat "$RESULTS/phases"; }
   [[ ! -e $RESULTS/phases ]] || print_processor_time
+  print_left_to_all
   if (($1 == 0)); then
     say "Passed in $SECONDS s."
   elif (($1 != 2)); then
@@ -68,7 +88,9 @@ phase() {
   local name=$1 began=$SECONDS
   shift
   progress "$name"
+  touch "$RESULTS/.running/$name"
   "$@"
+  rm -f "$RESULTS/.running/$name"
   printf '%4d s  %s\n' $((SECONDS - began)) "$name" >>"$RESULTS/phases"
 }
 

@@ -5,6 +5,9 @@
 # shellcheck disable=SC2034 # script/test uses it
 FAST_PROCESSES=3
 
+# The reason with which QuickRun skips a test.
+LEFT_TO_ALL='left to script/test all'
+
 # surefire NAME OPTION... Runs with different names can overlap.
 surefire() {
   local name=$1
@@ -24,18 +27,15 @@ need_reports() {
   done
 }
 
-# A line for each class that fails or runs in a lab, for every 50 other classes, for each step of the life test, and for the totals.
+# A line for each class that fails or runs in a lab, for each step of the life test, and for the totals.
 print_progress() {
-  local line classes=0 class='Time elapsed: ([0-9]+).* -- in .*\.(.*)'
+  local line class='Time elapsed: ([0-9]+).* -- in .*\.(.*)'
   while IFS= read -r line; do
     if [[ $line =~ $class ]]; then
-      classes=$((classes + 1))
       if [[ $line == *'<<<'* ]]; then
         progress "$1: FAILED ${BASH_REMATCH[2]}"
       elif [[ $line == *LabTests ]]; then
         progress "$1: ${BASH_REMATCH[2]} (${BASH_REMATCH[1]} s)"
-      elif ((classes % 50 == 0)); then
-        progress "$1: $classes classes"
       fi
     elif [[ $line == *' WARN '*.life.Life*' : '* ]]; then
       progress "$1: ${line#* : }"
@@ -95,11 +95,17 @@ print_end() {
 
 # Each class with skipped tests, and the reason.
 print_skipped() {
-  awk '/<skipped/ {
+  awk -v left="$LEFT_TO_ALL" '/<skipped/ && !index($0, left) {
     class = FILENAME; sub(/\.xml$/, "", class); sub(/.*\./, "", class)
     sub(/.*(Assumption failed: |TestAbortedException: |message=")/, ""); sub(/" *(\/?>|type=).*/, "")
     print "Skipped in " class ": " $0
   }' "$RESULTS/$1"/TEST-*.xml | sort -u
+}
+
+print_left_to_all() {
+  local count
+  count=$(cat "$RESULTS"/fast/TEST-*.xml 2>/dev/null | grep -c "<skipped.*$LEFT_TO_ALL") || return 0
+  say "$count of the skipped tests have the tag @Slow, and are $LEFT_TO_ALL. script/test FOLDER runs those of one folder."
 }
 
 print_slowest_classes() {
