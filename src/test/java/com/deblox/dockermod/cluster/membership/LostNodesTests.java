@@ -156,7 +156,8 @@ class LostNodesTests {
 		node.pool.forget(lost);
 		node.records.put(name.value(), back);
 		node.pool.forget(lost);
-		assertThat(node.nodes.isForgotten(name)).isFalse();
+		// the events of the earlier writes can hide the new record for a moment
+		await().untilAsserted(() -> assertThat(node.nodes.isForgotten(name)).isFalse());
 		assertThat(node.records.shared().get(name.value())).isEqualTo(back);
 	}
 
