@@ -301,7 +301,6 @@ class WrongSettingsTests {
 		}
 	}
 
-	@Slow
 	@Test
 	void startWhenTheServersPortIsInUseIsATemporaryFailure(CapturedOutput output) throws IOException {
 		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
@@ -327,7 +326,6 @@ class WrongSettingsTests {
 		assertThat(failure != null).isEqualTo(refused);
 	}
 
-	@Slow
 	@Test
 	void mainWhenASettingIsWrongExitsWith78() throws IOException, InterruptedException {
 		Path said = this.folder.resolve("said");

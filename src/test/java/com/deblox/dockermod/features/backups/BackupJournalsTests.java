@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
-import com.deblox.dockermod.QuickRun;
-import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -75,7 +73,6 @@ class BackupJournalsTests {
 			"containers": [{"name": "shop-db-1", "service": "db", "number": "1", "running": false, "image": "db", "imageId": "1",
 			"digests": [], "anonymousVolumes": {"/own": "own"}}]}""";
 
-	@Slow(sample = 2)
 	@ParameterizedTest
 	@EnumSource
 	void restoreWhenAnyCallFailsIsWholeOrCanBeRepeated(Fault fault) {
@@ -94,7 +91,6 @@ class BackupJournalsTests {
 		});
 	}
 
-	@Slow(sample = 3)
 	@ParameterizedTest
 	@EnumSource
 	void rollbackWhenAnyCallFailsKeepsWhatSomebodyHasWritten(Fault fault) {
@@ -158,7 +154,6 @@ class BackupJournalsTests {
 		}
 	}
 
-	@Slow(sample = 1)
 	@ParameterizedTest
 	@EnumSource
 	void backupWhenAnyCallFailsStartsItsContainersAgain(Fault fault) {
@@ -231,7 +226,7 @@ class BackupJournalsTests {
 	}
 
 	private static void atEachCall(ObjIntConsumer<Host> test) {
-		for (int call = 0;; call += QuickRun.STRIDE) {
+		for (int call = 0;; call += com.deblox.dockermod.QuickRun.STRIDE) {
 			try (Host host = new Host()) {
 				test.accept(host, call);
 				if (!host.hasFailed) {
