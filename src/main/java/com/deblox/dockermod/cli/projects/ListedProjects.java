@@ -31,7 +31,7 @@ public record ListedProjects(JsonNode json) {
 	@Nullable String ownerOf(String name) {
 		List<JsonNode> own = named("projects", name).toList();
 		List<String> owners = Stream
-			.of(own.stream().filter(ListedProjects::isDeployed).toList(), own, named("ofUsers", name).toList())
+			.of(own.stream().filter(ListedProjects::isDeployed).toList(), own, ofUsers(name).toList())
 			.filter((entries) -> !entries.isEmpty())
 			.limit(1)
 			.flatMap(List::stream)
@@ -66,8 +66,7 @@ public record ListedProjects(JsonNode json) {
 	List<JsonNode> find(ProjectName project, boolean hasContainers) {
 		boolean isAdministrator = this.json.has("ofUsers");
 		List<JsonNode> own = named("projects", project.name()).toList();
-		List<JsonNode> ofOwner = Stream
-			.concat(own.stream(), named("ofUsers", project.name()).filter((one) -> one.has("deployed")))
+		List<JsonNode> ofOwner = Stream.concat(own.stream(), ofUsers(project.name()))
 			.filter((one) -> (!one.has("owner") && !isAdministrator) || text(one, "owner").equals(project.owner()))
 			.toList();
 		List<JsonNode> lent = own.stream().filter(ListedProjects::isDeployed).toList();
@@ -89,6 +88,11 @@ public record ListedProjects(JsonNode json) {
 				return "These jobs of " + project.key() + " go on: " + String.join(", ", CliJson.texts(one, "jobs"))
 						+ ". To end them, run 'dockermod projects remove " + project.asArguments() + "'.";
 			});
+	}
+
+	/** Leaves out those of an older node, which cannot show them. */
+	private Stream<JsonNode> ofUsers(String name) {
+		return named("ofUsers", name).filter((one) -> one.has("deployed"));
 	}
 
 	private Stream<JsonNode> named(String list, String name) {

@@ -46,13 +46,12 @@ public final class OwnedProjectOption {
 		return new ProjectRun(command, name.name(), named, null);
 	}
 
-	/** An older node would ignore the owner, and take the client's own project. */
+	/** An older node would only call the parameter unknown. */
 	public static void checkKnown(Invocation command, @Nullable String owner) {
-		if (owner != null && !command.node()
-			.get(DockerPath.of("cluster", "projects").with("owner", ProjectName.writeOwner(owner)))
-			.has("owner")) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The node that you are connected to has an older version of DockerMod, which ignores the owner of a project: upgrade it first");
+		if (owner != null
+				&& !command.node().get(DockerPath.of("openapi")).at("/components/parameters").has("projectOwner")) {
+			throw new CommandException(ExitStatus.FAILED, "The node at " + command.node().address()
+					+ " has an older version of DockerMod, which cannot reach the project of another owner: upgrade it first");
 		}
 	}
 

@@ -54,30 +54,32 @@ class BlobsController {
 
 	@PostMapping("/cluster/projects/{name}/blobs/missing")
 	JsonNode missing(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request) throws IOException {
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) throws IOException {
 		ObservedRequests.onlyReads(request);
-		return send("missing", name, node, request);
+		return send("missing", name, node, owner, request);
 	}
 
 	@PostMapping("/cluster/projects/{name}/blobs")
 	JsonNode put(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request) throws IOException {
-		return send("put", name, node, request);
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) throws IOException {
+		return send("put", name, node, owner, request);
 	}
 
 	@GetMapping("/cluster/projects/{name}/snapshots/{id}")
 	Map<String, List<Snapshot.Entry>> entries(@PathVariable String name, @PathVariable String id,
-			@RequestParam(required = false) @Nullable String node, HttpServletRequest request) {
-		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.DEPLOY,
+			@RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) {
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, owner, ProjectTarget.Purpose.DEPLOY,
 				request);
 		return Map.of("entries", this.snapshots.index(snapshotOf(target, id)).entries());
 	}
 
 	@PostMapping("/cluster/projects/{name}/snapshots")
 	Map<String, String> upload(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(required = false) @Nullable String base, @RequestParam(defaultValue = "") String file,
 			HttpServletRequest request) throws IOException {
-		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.DEPLOY,
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, owner, ProjectTarget.Purpose.DEPLOY,
 				request);
 		Caller caller = target.context().caller();
 		// refuses the clients that may not deploy, and a cluster with an older node
@@ -97,9 +99,9 @@ class BlobsController {
 		return new SnapshotId(ProjectId.ownerOf(target.context().caller()), target.name(), id);
 	}
 
-	private JsonNode send(String verb, String name, @Nullable String node, HttpServletRequest request)
-			throws IOException {
-		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.DEPLOY,
+	private JsonNode send(String verb, String name, @Nullable String node, @Nullable String owner,
+			HttpServletRequest request) throws IOException {
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, owner, ProjectTarget.Purpose.DEPLOY,
 				request);
 		Caller caller = target.context().caller();
 		NodeName receiver = this.projects.receiverOfBlobs(target);

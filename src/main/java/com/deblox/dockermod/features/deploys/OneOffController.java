@@ -45,9 +45,11 @@ class OneOffController {
 
 	@PostMapping("/cluster/projects/{name}/run")
 	void run(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(defaultValue = "false") boolean preview, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		ProjectTarget target = ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.USE, request);
+		ProjectTarget target = ProjectsController.target(this.projects, name, node, owner, ProjectTarget.Purpose.USE,
+				request);
 		ProjectId project = this.projects.find(target);
 		JsonNode body = JsonBodies.read(request.getInputStream(), target.context().caller());
 		OneOffCommand command = OneOffCommand.of(body);
@@ -66,9 +68,10 @@ class OneOffController {
 
 	@GetMapping("/cluster/projects/{name}/runs")
 	void runs(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
 		ProjectId project = this.projects
-			.find(ProjectsController.target(this.projects, name, node, ProjectTarget.Purpose.USE, request));
+			.find(ProjectsController.target(this.projects, name, node, owner, ProjectTarget.Purpose.USE, request));
 		ProjectsController.write(Projects.uncached(this.cluster.self(),
 				Map.of("runs", this.oneOffs.list(project), "schedules", this.schedules.of(project))), response);
 	}

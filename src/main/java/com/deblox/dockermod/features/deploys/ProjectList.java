@@ -23,23 +23,19 @@ record ProjectList(ProjectDirectory directory, ProjectPlaces places) {
 	 * Lists those of a client and its groups, the newest first. Only an administrator's
 	 * complete list has {@code ofUsers}.
 	 * @param all whether to add those without stored files
-	 * @param owner the only owner of interest, as the client has typed it
 	 */
-	Answer of(boolean all, @Nullable String owner, LastBackups backups, Caller caller) {
-		String only = (owner != null) ? ProjectTargets.checked(owner, caller) : null;
+	Answer of(boolean all, LastBackups backups, Caller caller) {
 		Map<Boolean, List<Listed>> isOwn = this.directory.all()
 			.stream()
-			.filter((entry) -> caller.owns(entry.id().owner()) && (only == null || only.equals(entry.id().owner()))
-					&& (entry.files() != null || (all && entry.isActive())))
+			.filter((entry) -> caller.owns(entry.id().owner()) && (entry.files() != null || (all && entry.isActive())))
 			.sorted(ProjectEntry.NEWEST_FIRST)
 			.map((entry) -> describe(entry, backups, caller))
-			.collect(Collectors.partitioningBy((one) -> !caller.isAdmin() || only != null || one.owner().isEmpty()));
+			.collect(Collectors.partitioningBy((one) -> !caller.isAdmin() || one.owner().isEmpty()));
 		List<Listed> ofUsers = isOwn.getOrDefault(false, List.of())
 			.stream()
 			.filter((one) -> !backups.isCopy(new ProjectName(one.owner(), one.name())))
 			.toList();
-		return new Answer(isOwn.getOrDefault(true, List.of()),
-				(all && caller.isAdmin() && only == null) ? ofUsers : null, only);
+		return new Answer(isOwn.getOrDefault(true, List.of()), (all && caller.isAdmin()) ? ofUsers : null);
 	}
 
 	private Listed describe(ProjectEntry entry, LastBackups backups, Caller caller) {
@@ -57,14 +53,9 @@ record ProjectList(ProjectDirectory directory, ProjectPlaces places) {
 					.orElse(null));
 	}
 
-	/**
-	 * The response.
-	 *
-	 * @param owner the one that the client has named. An older node ignores that
-	 * parameter
-	 */
+	/** The response. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Answer(List<Listed> projects, @Nullable List<Listed> ofUsers, @Nullable String owner) {
+	record Answer(List<Listed> projects, @Nullable List<Listed> ofUsers) {
 	}
 
 	/**

@@ -50,7 +50,7 @@ record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlac
 	/**
 	 * Reads an owner that a client has typed, and refuses one for whom it may not act.
 	 */
-	static String checked(String typed, Caller caller) {
+	private static String checked(String typed, Caller caller) {
 		String owner = ProjectName.readOwner(typed);
 		if (!caller.owns(owner)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null,

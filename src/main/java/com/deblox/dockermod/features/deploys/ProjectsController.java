@@ -8,7 +8,6 @@ import java.util.Map;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
@@ -42,153 +41,167 @@ class ProjectsController {
 	}
 
 	@GetMapping("/cluster/projects")
-	ProjectList.Answer list(@RequestParam(defaultValue = "false") boolean all,
-			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) {
+	ProjectList.Answer list(@RequestParam(defaultValue = "false") boolean all, HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
 		ProjectTargets targets = this.projects.targets();
 		targets.rights().checkUse(context, Projects.USE);
-		return new ProjectList(targets.directory(), targets.places()).of(all, owner, this.backups, context.caller());
+		return new ProjectList(targets.directory(), targets.places()).of(all, this.backups, context.caller());
 	}
 
 	@GetMapping("/cluster/projects/{name}/files")
 	void open(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(defaultValue = "") List<String> file, HttpServletRequest request,
-			HttpServletResponse response) throws IOException {
+			@RequestParam(required = false) @Nullable String owner, @RequestParam(defaultValue = "") List<String> file,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.audit(request, null);
-		write(this.projects.open(target(name, node, ProjectTarget.Purpose.DEPLOY, request), file), response);
+		write(this.projects.open(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request), file), response);
 	}
 
 	@DeleteMapping("/cluster/projects/{name}/files")
 	void deleteFiles(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) {
-		this.projects.deleteFiles(target(name, node, ProjectTarget.Purpose.DEPLOY, request));
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) {
+		this.projects.deleteFiles(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request));
 		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
 	}
 
 	@PostMapping("/cluster/projects/{name}/check")
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		preview(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PREVIEW_APPLY, null, request,
-				response);
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		preview(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PREVIEW_APPLY, null,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.APPLY, null, turn, author,
+		follow(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.APPLY, null, turn, author,
 				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/turn")
 	void turn(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(defaultValue = "0") int wait, @RequestParam(defaultValue = "false") boolean rollback,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+			@RequestParam(required = false) @Nullable String owner, @RequestParam(defaultValue = "0") int wait,
+			@RequestParam(defaultValue = "false") boolean rollback, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
 		ObservedRequests.onlyReads(request);
 		StreamedResponse.sendEndless(request, response,
-				this.projects.awaitTurn(target(name, node, ProjectTarget.Purpose.DEPLOY, request),
+				this.projects.awaitTurn(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request),
 						rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)));
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy")
 	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.DEPLOY, null, turn, author,
+		follow(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.DEPLOY, null, turn, author,
 				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
 	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		preview(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PREVIEW_DEPLOY, null, request,
-				response);
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		preview(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PREVIEW_DEPLOY, null,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback")
 	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, @RequestParam(required = false) @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.ROLLBACK, to, turn, author,
+		follow(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.ROLLBACK, to, turn, author,
 				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback/preview")
 	void previewRollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
-			throws IOException {
-		preview(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_ROLLBACK, to, request,
-				response);
+			@RequestParam(required = false) @Nullable String owner, @RequestParam(required = false) @Nullable Long to,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		preview(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_ROLLBACK, to,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/restart")
 	void restart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(required = false) @Nullable String turn,
 			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.RESTART, null, turn, author,
-				request, response);
+		follow(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.RESTART, null, turn,
+				author, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/restart/preview")
 	void previewRestart(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		preview(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_RESTART, null, request,
-				response);
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		preview(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_RESTART, null,
+				request, response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/deploys")
 	Map<String, List<Deployed>> deploys(@PathVariable String name,
-			@RequestParam(required = false) @Nullable String node, @RequestParam(required = false) @Nullable Long files,
-			@RequestParam(required = false) @Nullable Long logs, @RequestParam(defaultValue = "false") boolean all,
-			HttpServletRequest request) {
+			@RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
+			@RequestParam(required = false) @Nullable Long files, @RequestParam(required = false) @Nullable Long logs,
+			@RequestParam(defaultValue = "false") boolean all, HttpServletRequest request) {
 		if (files != null || logs != null) {
 			ObservedRequests.audit(request, null);
 		}
 		return Map.of("deploys",
-				this.projects.deploys(target(name, node, ProjectTarget.Purpose.USE, request), all, files, logs));
+				this.projects.deploys(target(name, node, owner, ProjectTarget.Purpose.USE, request), all, files, logs));
 	}
 
 	@PostMapping("/cluster/projects/{name}/down")
 	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.DOWN, null, null, null, request,
-				response);
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.DOWN, null, null, null,
+				request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/down/preview")
 	void previewDown(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.previewDown(target(name, node, ProjectTarget.Purpose.CHANGE, request)), response);
+		write(this.projects.previewDown(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request)), response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/purge")
 	void purge(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(defaultValue = "false") boolean volumes,
 			@RequestParam(required = false) @Nullable String digest, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
 		StreamedResponse.send(request, response,
-				this.projects.purge(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PURGE,
+				this.projects.purge(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PURGE,
 						new PurgeSequence.Request(volumes, digest)));
 	}
 
 	@PostMapping("/cluster/projects/{name}/purge/preview")
 	void previewPurge(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
 			@RequestParam(defaultValue = "false") boolean volumes, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.purge(target(name, node, ProjectTarget.Purpose.CHANGE, request), ComposeVerb.PREVIEW_PURGE,
-				new PurgeSequence.Request(volumes, null)), response);
+		write(this.projects.purge(target(name, node, owner, ProjectTarget.Purpose.CHANGE, request),
+				ComposeVerb.PREVIEW_PURGE, new PurgeSequence.Request(volumes, null)), response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PROGRESS, null, null, null,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request), ComposeVerb.PROGRESS, null, null, null,
 				request, response);
 	}
 
@@ -205,20 +218,18 @@ class ProjectsController {
 				this.projects.send(target, verb, to, turn, author, request.getInputStream()));
 	}
 
-	private ProjectTarget target(String name, @Nullable String node, ProjectTarget.Purpose purpose,
-			HttpServletRequest request) {
-		return target(this.projects, name, node, purpose, request);
+	private ProjectTarget target(String name, @Nullable String node, @Nullable String owner,
+			ProjectTarget.Purpose purpose, HttpServletRequest request) {
+		return target(this.projects, name, node, owner, purpose, request);
 	}
 
-	static ProjectTarget target(Projects projects, String name, @Nullable String node, ProjectTarget.Purpose purpose,
-			HttpServletRequest request) {
-		ProjectTarget target = projects.targets()
-			.of(name, request.getParameter("owner"), node, purpose, ObservedRequests.context(request));
+	static ProjectTarget target(Projects projects, String name, @Nullable String node, @Nullable String owner,
+			ProjectTarget.Purpose purpose, HttpServletRequest request) {
+		ProjectTarget target = projects.targets().of(name, owner, node, purpose, ObservedRequests.context(request));
 		// name only the project in the audit log, because compose's own requests name the
 		// containers
-		String owner = ProjectId.ownerOf(target.context().caller());
-		ObservedRequests.about(request,
-				(subjects) -> subjects.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", owner, "")));
+		ObservedRequests.about(request, (subjects) -> subjects
+			.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", target.project().owner(), "")));
 		return target;
 	}
 

@@ -105,11 +105,11 @@ class ProjectsCommandTests {
 	}
 
 	@Test
-	void purgeForAnOwnerIsNotSentToANodeThatWouldIgnoreIt() {
-		this.node.json("/cluster/projects", "{\"projects\": []}").json(PATH + "purge/preview", "{}");
+	void purgeForAnOwnerNamesANodeThatIsTooOld() {
+		this.node.json("/openapi", "{}").json(PATH + "purge/preview", "{}");
 		assertThat(run("purge shop --owner ann --yes").err()).contains("older version");
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
-		this.node.json("/cluster/projects", "{\"projects\": [], \"owner\": \"ann\"}");
+		this.node.json("/openapi", "{\"components\": {\"parameters\": {\"projectOwner\": {}}}}");
 		assertThat(run("purge ann/shop --dry-run").status()).isZero();
 		assertThat(this.node.requests.getLast()).isEqualTo("POST " + PATH + "purge/preview?owner=ann&volumes=false");
 	}

@@ -103,13 +103,12 @@ class ProjectTargetsTests {
 		LastBackups.Last last = new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null);
 		given(backups.of(OF_ANN)).willReturn(last);
 		ProjectList list = new ProjectList(this.scene.directory, this.places);
-		ProjectList.Answer all = list.of(true, null, backups, Caller.TOKEN);
+		ProjectList.Answer all = list.of(true, backups, Caller.TOKEN);
 		assertThat(all.projects()).map(ProjectList.Listed::dockerInstance).containsExactly("c");
 		assertThat(all.ofUsers()).containsExactly(new ProjectList.Listed("shop", "ann", "b", "1970-01-01T00:00:00Z",
 				"ann", true, List.of("report"), last));
-		assertThat(list.of(true, null, backups, Caller.ofOwner("bob")))
-			.isEqualTo(new ProjectList.Answer(List.of(), null, null));
-		assertThat(list.of(false, "ann", backups, Caller.TOKEN).projects()).isEqualTo(all.ofUsers());
+		assertThat(list.of(true, backups, Caller.ofOwner("bob"))).isEqualTo(new ProjectList.Answer(List.of(), null));
+		assertThat(list.of(false, backups, Caller.ofOwner("ann")).projects()).isEqualTo(all.ofUsers());
 	}
 
 }

@@ -29,6 +29,14 @@ class ProjectsControllerTests extends ServedApi {
 		assertThat(post("/cluster/projects/shop/run", "{\"command\": \"ls\"}").body()).contains("an array of texts");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "GET, files", "DELETE, files", "GET, deploys", "GET, runs", "POST, run", "POST, turn",
+			"POST, rollback", "POST, restart/preview", "POST, down", "POST, purge", "POST, blobs" })
+	void requestWhenAUserNamesAnotherOwnerIsRefused(String method, String path) {
+		assertThat(as("user/bob/", method, "/cluster/projects/shop/" + path + "?owner=ann").body())
+			.contains("may not use the projects of another owner");
+	}
+
 	@Test
 	void checkWhenHomeIsOlderNamesIt() {
 		this.node.engine.answers(404, "{\"message\": \"page not found\"}");
