@@ -152,8 +152,11 @@ public final class TokenCommand implements Runnable {
 		}
 		catch (CommandException ex) {
 			// an administrator can have revoked the token of this very command
-			this.parent.err()
-				.printNow("The jobs of this person go on, if there are any: 'dockermod projects' lists the projects.");
+			if (!ex.mayBeUnknownRoute()) {
+				this.parent.err()
+					.printNow(
+							"The jobs of this person go on, if there are any: 'dockermod projects' lists the projects.");
+			}
 		}
 	}
 

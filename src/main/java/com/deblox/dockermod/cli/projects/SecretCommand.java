@@ -159,8 +159,7 @@ public final class SecretCommand implements Runnable {
 		Listing listing = output.listing(false, "Name",
 				List.of("Name", "Project", "Owner", "Changed", "By", "UsedBy", "OldValueIn"));
 		OwnedProjectOption.checkKnown(this.parent, owner);
-		JsonNode answer = ask("GET", SECRETS.with("project", project)
-			.with("owner", (owner != null || project == null) ? owner : findOwner(project)), null);
+		JsonNode answer = find(project, owner);
 		for (JsonNode secret : answer.path("secrets")) {
 			listing.row(CliJson.text(secret, "name"), CliJson.text(secret, "project").replaceFirst("^$", "(all)"),
 					CliJson.text(secret, "owner"),
@@ -178,9 +177,12 @@ public final class SecretCommand implements Runnable {
 		return ExitStatus.SUCCESS;
 	}
 
-	/** Returns the owner of the project if that is not the client's own. */
-	private @Nullable String findOwner(String project) {
-		return new ListedProjects(this.parent.node().get(ListedProjects.PATH)).otherOwnerOf(project);
+	/** A project that the client lacks means that of the only owner who has one. */
+	private JsonNode find(@Nullable String project, @Nullable String owner) {
+		JsonNode answer = ask("GET", SECRETS.with("project", project).with("owner", owner), null);
+		String other = (owner != null || project == null) ? null
+				: new ListedProjects(this.parent.node().get(ListedProjects.PATH)).otherOwnerOf(project);
+		return (other != null) ? find(project, other) : answer;
 	}
 
 	@Command(aliases = "rm", description = "Removes secrets that no container uses.")

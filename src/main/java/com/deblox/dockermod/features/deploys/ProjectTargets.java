@@ -34,7 +34,7 @@ record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlac
 	 */
 	ProjectTarget of(String name, @Nullable String owner, @Nullable String node, ProjectTarget.Purpose purpose,
 			RequestContext context) {
-		this.rights.checkUse(context, Projects.USE);
+		checkUse(context);
 		Caller caller = context.caller();
 		String meant = (owner != null) ? checked(owner, caller) : findOwner(name, purpose, caller);
 		if (owner != null && purpose == ProjectTarget.Purpose.USE) {
@@ -45,6 +45,10 @@ record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlac
 						meant.isEmpty() ? null : caller.name())
 				: new ProjectTarget(name, node, purpose, new RequestContext(caller.creatingFor(meant), context.id()),
 						null);
+	}
+
+	void checkUse(RequestContext context) {
+		this.rights.checkUse(context, Projects.USE);
 	}
 
 	/**

@@ -22,6 +22,7 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.Deployed;
@@ -89,6 +90,11 @@ public final class Projects implements Secrets.Deployments {
 
 	ProjectTargets targets() {
 		return this.targets;
+	}
+
+	ProjectList.Answer list(boolean all, LastBackups backups, RequestContext context) {
+		this.targets.checkUse(context);
+		return new ProjectList(this.directory, this.places).of(all, backups, context.caller());
 	}
 
 	@Override

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deployed;
@@ -42,10 +41,7 @@ class ProjectsController {
 
 	@GetMapping("/cluster/projects")
 	ProjectList.Answer list(@RequestParam(defaultValue = "false") boolean all, HttpServletRequest request) {
-		RequestContext context = ObservedRequests.context(request);
-		ProjectTargets targets = this.projects.targets();
-		targets.rights().checkUse(context, Projects.USE);
-		return new ProjectList(targets.directory(), targets.places()).of(all, this.backups, context.caller());
+		return this.projects.list(all, this.backups, ObservedRequests.context(request));
 	}
 
 	@GetMapping("/cluster/projects/{name}/files")

@@ -41,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@code dockermod login} and {@code logout}, with a real provider.
  */
+@Slow
 class LoginCommandTests {
 
 	private static final Pattern ADDRESS = Pattern.compile("(?m)^  (http\\S+)\n");
@@ -91,7 +92,6 @@ class LoginCommandTests {
 		assertThat(file()).hasContent(before);
 	}
 
-	@Slow
 	@Test
 	void loginGivesTheDockerCommandACertificateUntilLogout() throws IOException {
 		int port = TestPorts.reserve();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.cli.FakeNode;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and answers the questions of an installation from the files of a server's folder.
  */
 @EnabledOnOs(OS.LINUX)
+@Slow
 class KnownServersTests {
 
 	private static final String SSH = """

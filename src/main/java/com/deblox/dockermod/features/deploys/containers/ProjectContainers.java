@@ -88,7 +88,7 @@ public final class ProjectContainers {
 					.anyMatch((labels) -> (labels.has(Labels.FAILOVER)
 							&& former.layout().equals(ProjectLayout.ofLabels(labels)))
 							|| (labels.path(Labels.HOME).asString("").equals(former.project().node())
-									&& !this.places.directory().isKnown(former.project().home())));
+									&& this.places.isForgotten(former.project().home())));
 	}
 
 	/** Asks the daemons, and returns the containers by service, the newest first. */

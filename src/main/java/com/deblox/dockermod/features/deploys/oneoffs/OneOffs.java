@@ -162,9 +162,7 @@ public final class OneOffs {
 	}
 
 	private NodeName runnerOf(ProjectId project, RequestContext context) {
-		Node runner = this.cluster.node((this.places.directory().isHomeGone(project) ? this.cluster.self()
-				: this.places.runnerOf(project, context.caller()))
-			.value());
+		Node runner = this.cluster.node(this.places.runnerOfTask(project, context.caller()).value());
 		runner.require(Capability.TASKS, "cannot run a service that has no container");
 		return runner.name();
 	}
