@@ -321,7 +321,7 @@ class PersonalAccessTests {
 		project("secret", "heidi");
 		String grace = issue("grace --group team");
 		assertThat(run(tls, grace, "share secret").err()).startsWith("No such project: secret");
-		assertThat(run(tls, grace, "share shop").err()).contains("name one of @team, grace with --owner");
+		assertThat(run(tls, grace, "share shop").err()).contains("add --owner @team or --owner grace");
 		String reader = output(grace, "share shop --owner @team");
 		DockerFolder folder = context(reader);
 		assertThat(me(folder)).contains("\"role\":\"reader\"", "\"project\":\"shop\",\"owner\":\"@team\"");

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

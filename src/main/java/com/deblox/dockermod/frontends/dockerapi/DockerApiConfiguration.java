@@ -52,10 +52,15 @@ class DockerApiConfiguration {
 	}
 
 	@Bean
-	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
+	ClusterRequests clusterRequests(Cluster cluster, OperationDeadlines deadlines) {
+		return new ClusterRequests(cluster, deadlines::quick);
+	}
+
+	@Bean
+	RouteTable routeTable(ClusterRequests requests, ContainerCreator creator, ImageRoutes images,
 			Locations locations, NetworkSupply networks, SupportedVersions versions, Departures departures,
 			ProjectDirectory projects) {
-		return RouteTable.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations,
+		return RouteTable.of(requests, creator::create, images, locations,
 				networks, versions, departures, projects);
 	}
 

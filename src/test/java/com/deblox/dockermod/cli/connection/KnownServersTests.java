@@ -115,7 +115,8 @@ class KnownServersTests {
 		assertThat(HOSTS).filteredOn((host) -> Files.exists(this.laptop.home.resolve(host + "/grouped")))
 			.containsExactly("c");
 		assertThat(this.laptop.succeed(CHANGE)).isEqualTo("Cluster: shop at ssh://root@a (context shop)\n");
-		assertThat(node("a").requests).containsExactly("GET /cluster/authority", REQUEST);
+		assertThat(node("a").requests).containsExactly("GET /cluster/authority", REQUEST,
+				"GET /cluster/projects?all=1");
 		assertThat(node("b").requests).isEmpty();
 	}
 
