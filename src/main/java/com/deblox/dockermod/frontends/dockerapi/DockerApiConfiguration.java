@@ -57,11 +57,9 @@ class DockerApiConfiguration {
 	}
 
 	@Bean
-	RouteTable routeTable(ClusterRequests requests, ContainerCreator creator, ImageRoutes images,
-			Locations locations, NetworkSupply networks, SupportedVersions versions, Departures departures,
-			ProjectDirectory projects) {
-		return RouteTable.of(requests, creator::create, images, locations,
-				networks, versions, departures, projects);
+	RouteTable routeTable(ClusterRequests requests, ContainerCreator creator, ImageRoutes images, Locations locations,
+			NetworkSupply networks, SupportedVersions versions, Departures departures, ProjectDirectory projects) {
+		return RouteTable.of(requests, creator::create, images, locations, networks, versions, departures, projects);
 	}
 
 	@Bean
