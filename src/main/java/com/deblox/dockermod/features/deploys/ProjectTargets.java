@@ -80,10 +80,11 @@ record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlac
 		}
 		List<String> owners = this.directory.ownersOf(name, caller, (entry) -> true);
 		if (!owners.isEmpty() && !owners.contains(own)) {
-			throw new EngineException(ErrorCode.NOT_FOUND, null,
-					"The administrators have no project " + name + ", but " + String.join(" and ", owners)
-							+ ((owners.size() > 1) ? " each have one: " : " has one: ")
-							+ ProjectName.askForOwner(owners));
+			// compose would take the containers of others for the client's own
+			boolean collides = this.directory.named(name).stream().anyMatch((entry) -> !entry.containers().isEmpty());
+			throw new EngineException(collides ? ErrorCode.CONFLICT : ErrorCode.NOT_FOUND, null,
+					String.join(" and ", owners) + ((owners.size() > 1) ? " each have" : " has") + " a project " + name
+							+ ", and the administrators have none: " + ProjectName.askForOwner(owners));
 		}
 		return own;
 	}

@@ -50,7 +50,7 @@ class ProjectTargetsTests {
 		assertThat(meant(null, ProjectTarget.Purpose.USE)).isEqualTo(OF_ANN);
 		assertThat(meant(null, ProjectTarget.Purpose.DEPLOY)).isEqualTo(new ProjectId("shop", "", "a"));
 		assertThatThrownBy(() -> meant(null, ProjectTarget.Purpose.CHANGE))
-			.hasMessageEndingWith("ann has one: add --owner ann");
+			.hasMessage("ann has a project shop, and the administrators have none: add --owner ann");
 		assertThat(meant("ann", ProjectTarget.Purpose.CHANGE)).isEqualTo(OF_ANN);
 	}
 

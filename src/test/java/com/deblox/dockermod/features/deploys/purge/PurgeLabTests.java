@@ -134,7 +134,7 @@ class PurgeLabTests extends LabTests {
 		assertThat(this.shop.run("projects", "purge", "shop", "--volumes", "--yes"))
 			.as("what the administrators' shop has left")
 			.doesNotContain("shop_data");
-		assertThat(purge(node1).err()).contains("The administrators have no project shop", "add --owner alice");
+		assertThat(purge(node1).err()).contains("the administrators have none", "add --owner alice");
 		ofAlice.run("projects", "purge", "shop", "--yes");
 		assertThat(ofAlice.run("projects")).doesNotContain("shop");
 		assertThat(volumes()).contains("shop_data");
