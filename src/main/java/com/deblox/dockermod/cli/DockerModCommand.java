@@ -5,10 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.settings.ProgramVersion;
+import com.deblox.dockermod.cli.backups.BackupServers;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.help.ManualPage;
@@ -100,7 +102,7 @@ public final class DockerModCommand extends Invocation implements Runnable {
 			if (Subcommands.isChange(parsed)) {
 				announceChange();
 			}
-			return new CommandLine.RunLast().execute(parsed);
+			return executeHereOrOnServer(parsed);
 		});
 		line.registerConverter(Path.class, environment()::path);
 		// @team is a group, and no file with arguments
@@ -109,6 +111,36 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		// a file or a project can have the name of a command
 		line.setAllowSubcommandsAsOptionParameters(true);
 		return line;
+	}
+
+	private int executeHereOrOnServer(CommandLine.ParseResult parsed) {
+		if (Subcommands.opensRepository(parsed)) {
+			try {
+				BackupServers servers = new BackupServers(this, Subcommands.directory(parsed));
+				if (servers.areNeeded(Subcommands.has(parsed, Subcommand.Trait.CHANGE))) {
+					return servers.runOnOne(withoutNodeOptions(parsed.originalArgs()));
+				}
+			}
+			catch (RuntimeException ex) {
+				return reportFailure(ex);
+			}
+		}
+		return new CommandLine.RunLast().execute(parsed);
+	}
+
+	private static List<String> withoutNodeOptions(List<String> args) {
+		List<String> kept = new ArrayList<>();
+		Iterator<String> words = args.iterator();
+		while (words.hasNext()) {
+			String word = words.next();
+			if (kept.contains("--") || !VALUE_OPTIONS.contains(word.split("=", 2)[0])) {
+				kept.add(word);
+			}
+			else if (!word.contains("=")) {
+				words.next();
+			}
+		}
+		return kept;
 	}
 
 	/** Skips the options that every command has, with their values. */

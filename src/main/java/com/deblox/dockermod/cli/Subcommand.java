@@ -106,6 +106,12 @@ record Subcommand(String path, String released, String summary, @Nullable Functi
 		/** It works on the host on which it runs, so it refuses {@code --context}. */
 		HOST_ONLY,
 
+		/** It opens the repository of the backups, so over ssh a server runs it. */
+		REPOSITORY,
+
+		/** It opens that repository only with {@code --at}. */
+		REPOSITORY_WITH_AT,
+
 		/** It names the cluster before it changes it, unless that is a dry run. */
 		CHANGE,
 

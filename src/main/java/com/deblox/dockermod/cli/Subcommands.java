@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,7 @@ import com.deblox.dockermod.cli.projects.RollbackCommand;
 import com.deblox.dockermod.cli.projects.RunCommand;
 import com.deblox.dockermod.cli.projects.SecretCommand;
 import com.deblox.dockermod.cli.projects.StatusCommand;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -90,11 +92,11 @@ final class Subcommands {
 			Subcommand.of("failover", "List the containers that fail over to another host", FailoverCommand::new)
 				.exceptWith("--force", "--forget"),
 			Subcommand.of("backups", "Create, list and restore backups, also the nightly ones", BackupsCommand::new,
-					Trait.HOST_ONLY, Trait.LS),
+					Trait.REPOSITORY, Trait.LS),
 			Subcommand.renamed("backups create", "backup", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
-			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.CHANGE),
+			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT, Trait.CHANGE),
 			Subcommand.member("backups disable", Trait.HOST_ONLY, Trait.CHANGE),
-			Subcommand.member("backups run", Trait.CHANGE), Subcommand.member("backups secret", Trait.HOST_ONLY),
+			Subcommand.member("backups run", Trait.REPOSITORY, Trait.CHANGE), Subcommand.member("backups secret", Trait.REPOSITORY),
 			Subcommand.member("backups setup", Trait.HOST_ONLY, Trait.CHANGE));
 
 	private static final List<Subcommand> DOMAINS = List.of(
@@ -190,6 +192,26 @@ final class Subcommands {
 		ParseResult last = last(root);
 		return !last.isUsageHelpRequested()
 				&& rowOf(last).filter((row) -> row.traits().contains(Trait.HOST_ONLY)).isPresent();
+	}
+
+	static boolean opensRepository(ParseResult root) {
+		boolean isHelp = root.asCommandLineList()
+			.stream()
+			.anyMatch((line) -> line.isUsageHelpRequested() || line.isVersionHelpRequested());
+		return !isHelp && (has(root, Trait.REPOSITORY)
+				|| (has(root, Trait.REPOSITORY_WITH_AT) && last(root).hasMatchedOption("--at")));
+	}
+
+	static boolean has(ParseResult root, Trait trait) {
+		return rowOf(last(root)).filter((row) -> row.traits().contains(trait)).isPresent();
+	}
+
+	/** Returns the value of {@code --directory}, which can stand after any word. */
+	static @Nullable Path directory(ParseResult line) {
+		if (line.hasMatchedOption("--directory")) {
+			return line.matchedOption("--directory").getValue();
+		}
+		return line.hasSubcommand() ? directory(line.subcommand()) : null;
 	}
 
 	static boolean isChange(ParseResult root) {

@@ -26,11 +26,11 @@ class SubcommandsTests {
 			backups create: change unless --dry-run --verify
 			backups disable: host-only, change unless --dry-run
 			backups restore: change unless --dry-run
-			backups run: change unless --dry-run
-			backups secret: host-only
+			backups run: repository, change unless --dry-run
+			backups secret: repository
 			backups setup: host-only, change unless --dry-run
 			backups verify:
-			backups: host-only, ls
+			backups: repository, ls
 			certificates add: change unless --dry-run
 			certificates cluster-ca:
 			certificates domains-ca:
@@ -146,6 +146,9 @@ class SubcommandsTests {
 		List<String> traits = new ArrayList<>();
 		if (Subcommands.isHostOnly(parse(path))) {
 			traits.add("host-only");
+		}
+		if (Subcommands.opensRepository(parse(path))) {
+			traits.add("repository");
 		}
 		boolean isChange = Subcommands.isChange(parse(path));
 		String exceptions = spec.options()

@@ -37,7 +37,7 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 
 	static final String PASSWORD = "RESTIC_PASSWORD";
 
-	private static final String REPOSITORY = "RESTIC_REPOSITORY";
+	static final String REPOSITORY = "RESTIC_REPOSITORY";
 
 	private static final int DEFAULT_WEEKS = 8;
 

@@ -1,0 +1,115 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.ClusterServers;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.NodeAddress;
+import com.deblox.dockermod.cli.connection.ServerCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the servers run the commands that need the repository, which a laptop cannot open.
+ *
+ * @param directory the value of {@code --directory}, if the user has given one
+ */
+public record BackupServers(Invocation command, @Nullable Path directory) {
+
+	/**
+	 * Whether a server must run a command that opens the repository.
+	 * @param transfers whether it copies data between the repository and the cluster.
+	 * This machine's own repository then also serves the cluster of {@code --context}
+	 */
+	public boolean areNeeded(boolean transfers) {
+		boolean isGiven = this.command.environment().variable(NightlySettings.REPOSITORY) != null;
+		return areNeeded(isGiven || Files.exists(file()), transfers);
+	}
+
+	/** Whether a change of the setup means the servers, and not this machine. */
+	boolean haveTheSetup() {
+		return areNeeded(this.directory != null || Files.exists(file()), false);
+	}
+
+	private boolean areNeeded(boolean hasOwn, boolean servesContexts) {
+		boolean hasContext = this.command.options.hasContextOption();
+		if (hasOwn && (servesContexts || !hasContext)) {
+			return false;
+		}
+		NodeAddress address = this.command.options.address(this.command.environment());
+		if (!address.isSsh() && (hasContext || (!address.isLocal() && Files.notExists(folder())))) {
+			throw new CommandException(ExitStatus.USAGE,
+					"Only root on a server can open the repository of the backups, and a token cannot: use a context over ssh "
+							+ "or --node ssh://USER@HOST, or run this command on a server, without --context");
+		}
+		return address.isSsh();
+	}
+
+	/**
+	 * Runs a command on the first server that answers and has a repository, and never on
+	 * a second one.
+	 * @param arguments without the options that choose the node
+	 */
+	public int runOnOne(List<String> arguments) {
+		List<NodeAddress> silent = new ArrayList<>();
+		ServerCommand server = new ClusterServers(this.command).living(silent::add)
+			.filter(this::isSetUp)
+			.findFirst()
+			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
+					"No server that this command reaches has a repository for backups"
+							+ (silent.isEmpty() ? "" : " (no answer from " + join(silent) + ")")
+							+ ": run 'dockermod backups setup REPOSITORY', with --password-file if the repository exists, "
+							+ "or name another server with --node ssh://USER@HOST"));
+		return runOn(server, arguments);
+	}
+
+	/** Runs a command on each server that has a repository, or else on the first one. */
+	int runOnEach(List<String> arguments) {
+		List<NodeAddress> silent = new ArrayList<>();
+		List<ServerCommand> living = new ClusterServers(this.command).living(silent::add).toList();
+		List<ServerCommand> chosen = living.stream().filter(this::isSetUp).toList();
+		int status = ExitStatus.SUCCESS;
+		for (ServerCommand server : chosen.isEmpty() ? living.subList(0, 1) : chosen) {
+			status = Math.max(status, runOn(server, withDirectory(arguments)));
+		}
+		if (!silent.isEmpty()) {
+			throw new CommandException(ExitStatus.PARTIAL,
+					"There is no answer from " + join(silent) + ": if such a server comes back, repeat the command");
+		}
+		return status;
+	}
+
+	private int runOn(ServerCommand server, List<String> arguments) {
+		this.command.err().printNow("Server: " + server);
+		return server.run(arguments);
+	}
+
+	List<String> withDirectory(List<String> arguments) {
+		return Stream.concat(arguments.stream(), Stream.ofNullable(this.directory).map((one) -> "--directory=" + one))
+			.toList();
+	}
+
+	boolean isSetUp(ServerCommand server) {
+		return server.has(file());
+	}
+
+	Path folder() {
+		return (this.directory != null) ? this.directory : Path.of(NightlySettings.FOLDER);
+	}
+
+	Path file() {
+		return new NightlySettings(folder(), Map.of()).file();
+	}
+
+	static String join(List<?> servers) {
+		return servers.stream().map(Object::toString).collect(Collectors.joining(" and "));
+	}
+
+}
