@@ -58,6 +58,15 @@ public final class ProjectDirectory {
 		return select(this.homes.containers().byProject(project.key()), project::equals);
 	}
 
+	/** Returns the homes with stored files or a history, the newest files first. */
+	public List<ProjectId> withRecords(ProjectName project) {
+		return find(project).stream()
+			.filter(ProjectEntry::hasRecords)
+			.sorted(ProjectEntry.NEWEST_FIRST)
+			.map(ProjectEntry::id)
+			.toList();
+	}
+
 	/** Returns a project at a home. The entry is empty if it has nothing there. */
 	public ProjectEntry get(ProjectId project) {
 		return find(project.projectName()).stream()

@@ -186,15 +186,17 @@ public final class ProjectCatalog {
 		}
 	}
 
+	/** Returns the stored files of a project at each home, the newest first. */
+	public Stream<StoredProject> findAll(ProjectName project) {
+		return this.directory.withRecords(project).stream().flatMap((home) -> Stream.ofNullable(this.store.find(home)));
+	}
+
 	/**
 	 * Finds the stored files of a project: those of its home, or else the newest of any
 	 * home that is not in {@code others}.
 	 */
 	public @Nullable StoredProject find(ProjectId project, Set<String> others) {
-		return this.store.of(project.owner())
-			.stream()
-			.filter((stored) -> stored.project().name().equals(project.name())
-					&& !others.contains(stored.project().node()))
+		return findAll(project.projectName()).filter((stored) -> !others.contains(stored.project().node()))
 			.min(Comparator.comparing((stored) -> !stored.project().equals(project)))
 			.orElse(null);
 	}

@@ -9,7 +9,6 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
-import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -74,11 +73,7 @@ public record ProjectEraser(ProjectDirectory directory, ProjectPlaces places, Pr
 	}
 
 	private List<ProjectId> homesOf(ProjectName project) {
-		List<ProjectId> homes = this.directory.find(project)
-			.stream()
-			.filter(ProjectEntry::hasRecords)
-			.map(ProjectEntry::id)
-			.toList();
+		List<ProjectId> homes = this.directory.withRecords(project);
 		homes.forEach(this::checkEnded);
 		return homes;
 	}

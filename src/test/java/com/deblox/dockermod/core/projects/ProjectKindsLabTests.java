@@ -112,8 +112,9 @@ class ProjectKindsLabTests extends LabTests {
 		DeployLab project = new DeployLab(this.folder.resolve(name), client);
 		project.write("compose.yaml", "{services: {" + services + "}, " + rest + "}");
 		client.send("PUT", "/cluster/secrets/KEY?project=" + name, "{\"value\": \"sesame\"}");
-		this.purges.add(() -> Lab.NODES
-			.forEach((home) -> client.send("POST", "/cluster/projects/" + name + "/purge?node=" + home)));
+		this.purges.add(() -> await(60).untilAsserted(() -> assertThat(Lab.NODES)
+			.map((home) -> client.send("POST", "/cluster/projects/" + name + "/purge?node=" + home))
+			.allSatisfy((answer) -> assertThat(answer.status()).as(answer.text()).isEqualTo(404))));
 		return project;
 	}
 

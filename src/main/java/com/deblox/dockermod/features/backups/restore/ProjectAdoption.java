@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -44,11 +45,9 @@ public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectDire
 	 */
 	Optional<NodeName> findHome(SavedProject saved, boolean replaces) {
 		List<String> homes = this.catalog.homesOf(saved.name(), saved.owner());
-		return homes.isEmpty() ? this.store.of(saved.owner())
-			.stream()
-			.map(StoredProject::project)
-			.filter((project) -> replaces && project.name().equals(saved.name()))
-			.map(ProjectId::home)
+		return homes.isEmpty() ? this.catalog.findAll(new ProjectName(saved.owner(), saved.name()))
+			.filter((stored) -> replaces)
+			.map((stored) -> stored.project().home())
 			.findFirst() : Optional.of(new NodeName(homes.getFirst())).filter((home) -> homes.size() == 1);
 	}
 
@@ -184,9 +183,7 @@ public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectDire
 	 */
 	ProjectLayout layoutOfCopy(String name, String owner, String marker) {
 		ProjectId project = new ProjectId(name, owner, this.self.value());
-		if (this.store.of(owner)
-			.stream()
-			.anyMatch((stored) -> stored.project().name().equals(name) && !stored.files().containsKey(marker))) {
+		if (this.catalog.findAll(project.projectName()).anyMatch((stored) -> !stored.files().containsKey(marker))) {
 			throw RestoreRefusals
 				.because("the cluster has the files of a project " + name + ": choose another name for the copy");
 		}
