@@ -87,9 +87,11 @@ class ModularityTests {
 		assertThat(usersOutsideTheIndex("\\bProjectHomes\\b")).isSubsetOf("ProjectDirectory", "HoldScopes", "Placement",
 				"ComposeProjects", "LocalityFilter");
 		assertThat(usersOutsideTheIndex("\\.(byProject|nodesOfVolumes|nodesOfNetworks)\\(")).isSubsetOf(
-				"BackupSubjects", "ClusterTraffic", "DatabaseGuard", "ExpectedData", "MissingReplicas",
+				"BackupSubjects", "ClusterTraffic", "DatabaseGuard", "ExpectedData", "LostParts", "MissingReplicas",
 				"ProjectAffinity", "ProjectDirectory", "SpreadStrategy", "StaleProxies", "StatelessHosts",
 				"UnspreadServices");
+		assertThat(usersOutsideTheIndex("(?s)\\bProjectStore\\b.*\\bstore\\.(of|withFiles)\\("))
+			.isSubsetOf("DeployedProjects", "PurgePlanner");
 	}
 
 	private static Stream<String> usersOutsideTheIndex(String pattern) throws IOException {

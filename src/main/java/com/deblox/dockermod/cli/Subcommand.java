@@ -46,6 +46,11 @@ record Subcommand(String path, String released, String summary, @Nullable Functi
 		return new Subcommand(path, released, "", command, Set.of(traits), List.of());
 	}
 
+	/** A member of a family whose constructor gets the invocation. */
+	static Subcommand member(String path, Function<Invocation, Object> command, Trait... traits) {
+		return renamed(path, "", command, traits);
+	}
+
 	Subcommand exceptWith(String... options) {
 		return new Subcommand(this.path, this.released, this.summary, this.command, this.traits, List.of(options));
 	}

@@ -37,6 +37,7 @@ import com.deblox.dockermod.cli.nodes.DrainCommand;
 import com.deblox.dockermod.cli.nodes.NodeStateCommand;
 import com.deblox.dockermod.cli.nodes.NodesCommand;
 import com.deblox.dockermod.cli.nodes.RebalanceCommand;
+import com.deblox.dockermod.cli.nodes.RecoverCommand;
 import com.deblox.dockermod.cli.nodes.UnregisterCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
 import com.deblox.dockermod.cli.projects.HistoryCommand;
@@ -94,9 +95,11 @@ final class Subcommands {
 			Subcommand.of("backups", "Create, list and restore backups, also the nightly ones", BackupsCommand::new,
 					Trait.REPOSITORY, Trait.LS),
 			Subcommand.renamed("backups create", "backup", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
-			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT, Trait.CHANGE),
+			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT,
+					Trait.CHANGE),
 			Subcommand.member("backups disable", Trait.HOST_ONLY, Trait.CHANGE),
-			Subcommand.member("backups run", Trait.REPOSITORY, Trait.CHANGE), Subcommand.member("backups secret", Trait.REPOSITORY),
+			Subcommand.member("backups run", Trait.REPOSITORY, Trait.CHANGE),
+			Subcommand.member("backups secret", Trait.REPOSITORY),
 			Subcommand.member("backups setup", Trait.HOST_ONLY, Trait.CHANGE));
 
 	private static final List<Subcommand> DOMAINS = List.of(
@@ -122,6 +125,7 @@ final class Subcommands {
 			Subcommand.renamed("nodes drain", "drain", DrainCommand::new, Trait.CHANGE),
 			Subcommand.renamed("nodes undrain", "undrain", NodeStateCommand::undrain, Trait.CHANGE),
 			Subcommand.renamed("nodes rebalance", "rebalance", RebalanceCommand::new, Trait.CHANGE),
+			Subcommand.member("nodes recover", RecoverCommand::new, Trait.REPOSITORY, Trait.CHANGE),
 			Subcommand.renamed("nodes unregister", "unregister", UnregisterCommand::new, Trait.CHANGE),
 			Subcommand.renamed("nodes register", "register", NodeStateCommand::register, Trait.CHANGE),
 			Subcommand.of("cluster", "Install, upgrade, join, leave or restore a cluster", ClusterCommand::new),

@@ -72,6 +72,7 @@ public abstract class LabTests {
 			if (this.broken) {
 				lab.repair();
 				awaitWhole();
+				LabLosses.awaitReturns();
 			}
 		}
 		finally {
@@ -83,6 +84,7 @@ public abstract class LabTests {
 	@BeforeEach
 	void empty() {
 		awaitWhole();
+		LabLosses.giveUp();
 		Person.revokeAll(node1);
 		removeContainers();
 		lab.nodes().forEach((node) -> await(30).until(() -> node.listedIds().isEmpty()));

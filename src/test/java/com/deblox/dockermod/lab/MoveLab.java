@@ -213,4 +213,12 @@ public final class MoveLab {
 		Lab.NODES.forEach((host) -> onDaemon(host, "image prune --force --filter label=dockermod.helper"));
 	}
 
+	/** Runs a script whose commands use the first node, and a repository in a folder. */
+	public static String withRepository(Path folder, String script) {
+		return Lab.execute(List.of("sh", "-ec", """
+				export RESTIC_REPOSITORY=$0/repository RESTIC_CACHE_DIR=$0/cache RESTIC_PASSWORD=test
+				export PATH=$PATH:$PWD/script DOCKERMOD_NODE=$1 DOCKERMOD_TOKEN=$2
+				""" + script, folder.toString(), LabTests.node1.uri(), LabTests.node1.token()));
+	}
+
 }

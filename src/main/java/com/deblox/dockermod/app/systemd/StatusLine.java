@@ -40,7 +40,7 @@ final class StatusLine implements Supplier<String> {
 		catch (EngineException ex) {
 			return String.valueOf(ex.getMessage());
 		}
-		return "Serving as " + this.nodes.self() + "; " + nodes(this.nodes.all()) + "; " + engine();
+		return "Serving as " + this.nodes.self() + "; " + nodes(this.nodes.allKnown()) + "; " + engine();
 	}
 
 	static String nodes(List<Node> nodes) {

@@ -41,6 +41,12 @@ public final class BackupTrailer {
 	/** In place of a service, leaves all out of a copy that cannot run in isolation. */
 	public static final String SKIP_AS_NEEDED = "*";
 
+	/**
+	 * In place of a service whose data a restore replaces: it writes only the data that
+	 * no host has.
+	 */
+	public static final String NO_SERVICE = "(none)";
+
 	/** Begins the warning of a restore that names these services. */
 	public static final String NOT_TRIED = "Not tried: ";
 

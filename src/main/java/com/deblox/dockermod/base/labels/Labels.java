@@ -1,5 +1,7 @@
 package com.deblox.dockermod.base.labels;
 
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.ComposeService;
 
 /**
@@ -159,6 +161,11 @@ public final class Labels {
 
 	/** The owner of that project, container or volume. Empty for the administrators. */
 	public static final String MOVED_OWNER = "dockermod.moved.owner";
+
+	/**
+	 * The name that a volume had, until another one replaced it while its host was lost.
+	 */
+	public static final String REPLACED = "dockermod.replaced";
 
 	/** The user of a builder and of its cache. Empty for the network of all builders. */
 	public static final String BUILDER = "dockermod.builder";

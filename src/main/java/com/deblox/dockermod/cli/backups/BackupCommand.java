@@ -83,7 +83,7 @@ public final class BackupCommand implements Callable<Integer> {
 	private boolean verify;
 
 	@Option(names = "--forget",
-			description = "NAME is a project that was lost with its host: let --all no longer miss it. This deletes no archive")
+			description = "Give up the data that the project NAME has lost with a host, so that it can start empty, and no backup misses it. This deletes nothing")
 	private boolean forget;
 
 	private List<String> errors = List.of();

@@ -71,6 +71,12 @@ record BackupContents(StoredBackup backup) {
 		return this.backup.values("secret");
 	}
 
+	/** Returns the backup of a project that is known to have run since. */
+	StoredBackup asRunning() {
+		return new StoredBackup(this.backup.id(), this.backup.time(), this.backup.file(),
+				this.backup.tags().stream().filter((tag) -> !tag.equals(STOPPED)).toList());
+	}
+
 	boolean wasStopped() {
 		return this.backup.starts() && this.backup.tags().contains(STOPPED);
 	}

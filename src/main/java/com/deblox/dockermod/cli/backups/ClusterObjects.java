@@ -100,6 +100,10 @@ record ClusterObjects(NodeClient node) {
 		return networks;
 	}
 
+	void removeIngressHost(String host) {
+		this.node.exchange("DELETE", DockerPath.of("cluster", "ingress", "hosts", host), null);
+	}
+
 	void createNetwork(JsonNode spec) {
 		this.node.exchange("POST", DockerPath.of("networks", "create"), spec);
 	}

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -19,7 +18,6 @@ import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
-import com.deblox.dockermod.cli.output.TextFormat;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -73,20 +71,11 @@ public final class ClusterRestore {
 		if (exists) {
 			this.client.previewImport(cluster().state());
 		}
-		note(this.plan.snapshot(), Result.PLANNED, "");
+		series().note(this.plan.snapshot(), Result.PLANNED, "");
 		assignHosts(joining);
 		this.hosts.forEach((old, next) -> this.output.say(next + " would take the place of " + old
 				+ (this.plan.ingressHosts().contains(old) ? ", and serve the domains." : ".")));
-		List<String> volumes = Stream
-			.concat(this.client.objects().volumes().stream(),
-					this.plan.contents().flatMap((one) -> one.volumes().stream()))
-			.toList();
-		for (StoredBackup backup : exists ? pending() : this.plan.backups()) {
-			surroundingsOf(backup).findObstacle(volumes)
-				.ifPresentOrElse((obstacle) -> note(backup, Result.WOULD_FAIL, obstacle),
-						() -> note(backup, (lacksContainers(backup) && !new BackupContents(backup).wasStopped())
-								? Result.PLANNED_DATA : Result.PLANNED, ""));
-		}
+		series().preview(exists ? pending() : this.plan.backups());
 		noteContainers();
 		return finish();
 	}
@@ -97,7 +86,8 @@ public final class ClusterRestore {
 	 */
 	public void restoreState() {
 		List<String> errors = this.client.importState(cluster().state());
-		note(this.plan.snapshot(), errors.isEmpty() ? Result.RESTORED : Result.INCOMPLETE, String.join(". ", errors));
+		series().note(this.plan.snapshot(), errors.isEmpty() ? Result.RESTORED : Result.INCOMPLETE,
+				String.join(". ", errors));
 		List<BackupSubject> restored = this.client.restored();
 		List<BackupSubject> awaited = this.client.awaited();
 		List<BackupSubject> present = this.client.present();
@@ -123,19 +113,22 @@ public final class ClusterRestore {
 			this.client.addSuccessors(this.hosts);
 			restoreNetworks();
 			restoreIngress(ingress);
-			List<StoredBackup> pending = pending();
-			while (!pending.isEmpty()) {
-				pending.forEach(this::tryToRestore);
-				// a project can need the network of one that came after it
-				pending = pending.reversed()
-					.stream()
-					.dropWhile((one) -> !this.table.has(one, Result.RESTORED))
-					.filter((one) -> this.table.has(one, Result.FAILED))
-					.toList();
-			}
+			series().restoreAll(pending(), this::upload);
 			noteContainers();
 			return finish();
 		});
+	}
+
+	private RestoreSeries series() {
+		return new RestoreSeries(this.client, this.lease, this.output, this.table, this.plan.backups(),
+				this.plan.passedOver().keySet(), this.hosts);
+	}
+
+	private NightlyClient.Restored upload(BackupContents contents, List<String> shared) {
+		StoredBackup backup = contents.backup();
+		String host = this.hosts.get(contents.host());
+		this.output.say(host + " gets " + backup.describe() + " …");
+		return this.client.restore(this.repository.open(backup), host, contents.isToStart(), shared);
 	}
 
 	private void assignHosts(List<String> joining) {
@@ -194,73 +187,22 @@ public final class ClusterRestore {
 				.anyMatch((one) -> subject
 					.equals(new BackupSubject(one.kind(), one.name(), one.owner(), subject.from())));
 			if (exists && restored.contains(subject)) {
-				note(backup, Result.EARLIER, "");
+				series().note(backup, Result.EARLIER, "");
 			}
 			else if (exists) {
-				note(backup, Result.EXISTS,
+				series().note(backup, Result.EXISTS,
 						"The cluster has one of this name, which no complete restore has made. Keep it with "
-								+ RecoveryPlan.skipOption(subject)
-								+ (backup.starts() ? ", or run '" + commandFor(backup) + " --replace'" : ""));
+								+ RecoveryPlan.skipOption(subject) + (backup.starts()
+										? ", or run '" + RestoreSeries.commandFor(backup) + " --replace'" : ""));
 			}
-			else if (restored.contains(subject) && lacksContainers(backup)) {
-				noteSuccess(backup, "");
+			else if (restored.contains(subject) && RestoreSeries.lacksContainers(backup)) {
+				series().noteSuccess(backup, "");
 			}
 			else {
 				pending.add(backup);
 			}
 		}
 		return pending;
-	}
-
-	private void confirmLease() {
-		try {
-			this.lease.confirm();
-		}
-		catch (CommandException ex) {
-			// a repetition would not print the notes of what is back
-			this.table.print(this.output);
-			throw ex;
-		}
-	}
-
-	private void tryToRestore(StoredBackup backup) {
-		confirmLease();
-		try {
-			restore(backup);
-		}
-		catch (CommandException ex) {
-			note(backup, Result.FAILED, ex.getMessage() + adviceFor(backup));
-		}
-	}
-
-	private void restore(StoredBackup backup) {
-		BackupContents contents = new BackupContents(backup);
-		RestoreSurroundings surroundings = surroundingsOf(backup);
-		Optional<String> obstacle = surroundings.findObstacle(this.client.objects().volumes());
-		if (obstacle.isPresent()) {
-			note(backup, Result.FAILED, obstacle.get() + adviceFor(backup));
-			return;
-		}
-		String host = this.hosts.get(contents.host());
-		this.output.say(host + " gets the " + backup.subject().kind() + " " + backup.subject().fullName() + " ("
-				+ TextFormat.memory(backup.size()) + ") …");
-		NightlyClient.Restored result = this.client.restore(this.repository.open(backup), host, contents.isToStart(),
-				surroundings.toLeave());
-		String notes = Stream.concat(surroundings.describeShared(), result.warnings().stream())
-			.collect(Collectors.joining(" "));
-		if (result.complete() && result.started() == contents.isToStart()) {
-			this.client.reportRestore(backup.subject(), true, "", "");
-			noteSuccess(backup, notes);
-		}
-		else {
-			note(backup, Result.INCOMPLETE,
-					notes + "\nOnce you have fixed it by hand, add " + RecoveryPlan.skipOption(backup.subject()));
-		}
-	}
-
-	private RestoreSurroundings surroundingsOf(StoredBackup backup) {
-		return new RestoreSurroundings(new BackupContents(backup),
-				this.plan.contents().filter((other) -> this.table.hasDataOf(other.backup())).toList(), this.hosts);
 	}
 
 	/** No backup has the settings of a container outside projects. */
@@ -276,50 +218,13 @@ public final class ClusterRestore {
 									+ " as you did before, or add " + RecoveryPlan.skipOption(one))));
 	}
 
-	private static boolean lacksContainers(StoredBackup backup) {
-		return !new BackupContents(backup).isToStart() && !backup.subject().kind().equals("volume");
-	}
-
-	private void noteSuccess(StoredBackup backup, String notes) {
-		if (new BackupContents(backup).wasStopped()) {
-			note(backup, Result.STOPPED, "It did not run in that night, so only its data is back. '"
-					+ commandFor(backup) + " --replace' starts it. " + notes);
-		}
-		else if (lacksContainers(backup)) {
-			note(backup, Result.DATA_ONLY, "Its data is back, but "
-					+ (backup.starts() ? "each host had started it separately" : "its backup has no compose files")
-					+ ": start its containers as you did before. " + notes);
-		}
-		else {
-			note(backup, Result.RESTORED, notes);
-		}
-	}
-
-	private static String adviceFor(StoredBackup backup) {
-		return "\nTo restore it with other options, run '" + commandFor(backup)
-				+ (backup.starts() ? " --start'" : " --folders'") + (backup.tried().equals(StoredBackup.FAILED)
-						? ". Its try had failed, too: 'dockermod backups' lists the ids of those that worked" : "");
-	}
-
-	private static String commandFor(StoredBackup backup) {
-		return "dockermod backups restore " + backup.subject().name() + " --at " + backup.shortId();
-	}
-
-	private void note(StoredBackup backup, Result result, String message) {
-		boolean isPlaced = !List.of(Result.EARLIER, Result.LEFT_OUT, Result.EXISTS).contains(result);
-		this.table.put(backup.subject(),
-				new Row(backup.shownTime() + (this.plan.passedOver().containsKey(backup) ? " (not the newest)" : ""),
-						isPlaced ? this.hosts.getOrDefault(backup.host(), Listing.NONE) : Listing.NONE, result,
-						message));
-	}
-
 	/** Prints the table, and returns the exit status. */
 	public int finish() {
 		this.plan.missing()
 			.forEach((subject) -> this.table.put(subject, new Row(Listing.NONE, Listing.NONE, Result.NO_BACKUP,
 					"It has no complete backup. If 'dockermod backups' lists an incomplete one, restore that by its id. Then add "
 							+ RecoveryPlan.skipOption(subject))));
-		this.plan.leftOut().forEach((backup) -> note(backup, Result.LEFT_OUT, ""));
+		this.plan.leftOut().forEach((backup) -> series().note(backup, Result.LEFT_OUT, ""));
 		this.table.print(this.output);
 		this.plan.passedOver().values().forEach(this.output::warning);
 		if (!this.plan.leftOut().isEmpty()) {

@@ -154,11 +154,18 @@ public final class NightlyClient {
 		return upload(archive, path);
 	}
 
+	/**
+	 * Starts a project that still has a part, and writes only the data that no host has.
+	 */
+	Restored fill(InputStream archive) {
+		return upload(archive, path("restore").with("replace", true).with("service", BackupTrailer.NO_SERVICE));
+	}
+
 	/** Compares the archive with its checksums on the way. */
 	private Restored upload(InputStream archive, DockerPath path) {
 		JsonNode result = BackupInput.read(archive, (checked) -> node().upload(path, "application/x-tar", checked));
 		return new Restored(result.path("complete").asBoolean(false), result.path("started").asBoolean(false),
-				CliJson.texts(result, "warnings"));
+				CliJson.texts(result, "warnings"), CliJson.text(result, "dockerInstance"));
 	}
 
 	private JsonNode show() {
@@ -178,7 +185,7 @@ public final class NightlyClient {
 	}
 
 	/** The result of a restore. */
-	record Restored(boolean complete, boolean started, List<String> warnings) {
+	record Restored(boolean complete, boolean started, List<String> warnings, String host) {
 	}
 
 }

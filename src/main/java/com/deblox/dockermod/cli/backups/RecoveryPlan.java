@@ -72,12 +72,17 @@ record RecoveryPlan(StoredBackup snapshot, ClusterBackup cluster, List<StoredBac
 		}
 		plan.backups.forEach((one) -> one.describeNewer(all.getOrDefault(one.subject(), List.of()), time, clock)
 			.ifPresent((warning) -> plan.passedOver.put(one, warning)));
-		// shared data comes from its own project's archive, or else from the newest
-		List<BackupContents> outer = plan.contents().filter((one) -> plan.contents().anyMatch(one::surrounds)).toList();
-		plan.backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(new BackupContents(one)))
+		sort(plan.backups);
+		return plan;
+	}
+
+	/** Shared data comes from its own project's archive, or else from the newest. */
+	static void sort(List<StoredBackup> backups) {
+		List<BackupContents> all = backups.stream().map(BackupContents::new).toList();
+		List<BackupContents> outer = all.stream().filter((one) -> all.stream().anyMatch(one::surrounds)).toList();
+		backups.sort(Comparator.comparing((StoredBackup one) -> outer.contains(new BackupContents(one)))
 			.thenComparing((one) -> new BackupContents(one).hasExternalVolumes())
 			.thenComparing(StoredBackup::time, Comparator.reverseOrder()));
-		return plan;
 	}
 
 	/** Returns the time of its last snapshot. */

@@ -9,7 +9,7 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.Table;
 
 /**
- * The table with which the restore of a cluster ends.
+ * The table with which the restore of a cluster or of a host ends.
  */
 final class RecoveryTable {
 
@@ -17,6 +17,15 @@ final class RecoveryTable {
 
 	void put(BackupSubject subject, Row row) {
 		this.rows.put(subject, row);
+	}
+
+	void setHost(BackupSubject subject, String host) {
+		this.rows.computeIfPresent(subject, (same, row) -> new Row(row.time(), host, row.result(), row.message()));
+	}
+
+	boolean hasFailed(BackupSubject subject) {
+		Row row = this.rows.get(subject);
+		return row != null && !row.result().isFine();
 	}
 
 	boolean has(StoredBackup backup, Result... results) {
@@ -58,7 +67,8 @@ final class RecoveryTable {
 		RESTORED("restored"), EARLIER("restored earlier"), STOPPED("restored, stopped"), LEFT_OUT("left out"),
 		DATA_ONLY("data only"), INCOMPLETE("incomplete"), FAILED("failed"), EXISTS("exists"),
 		NOT_STARTED("not started"), NO_BACKUP("no backup"), PLANNED("would be restored"),
-		PLANNED_DATA("would be data only"), WOULD_FAIL("would fail");
+		PLANNED_DATA("would be data only"), WOULD_FAIL("would fail"), STARTED("started"),
+		PLANNED_START("would be started");
 
 		private final String text;
 
@@ -67,7 +77,7 @@ final class RecoveryTable {
 		}
 
 		boolean isFine() {
-			return List.of(RESTORED, EARLIER, STOPPED, LEFT_OUT, PLANNED).contains(this);
+			return List.of(RESTORED, EARLIER, STOPPED, LEFT_OUT, PLANNED, STARTED, PLANNED_START).contains(this);
 		}
 
 	}

@@ -138,6 +138,11 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return normalize(at).matches("[0-9a-f]{8}|[0-9a-f]{64}");
 	}
 
+	/** Names its subject and its size in a sentence. */
+	String describe() {
+		return "the " + subject().kind() + " " + subject().fullName() + " (" + TextFormat.memory(size()) + ")";
+	}
+
 	String shortId() {
 		return this.id.substring(0, 8);
 	}

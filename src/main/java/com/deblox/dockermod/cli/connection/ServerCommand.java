@@ -128,7 +128,8 @@ public record ServerCommand(NodeAddress address, CliEnvironment environment) {
 	private List<String> ssh(String line) {
 		// the server's node has answered through this program
 		Path program = Objects.requireNonNull(this.environment.program("ssh"));
-		List<String> words = new ArrayList<>(SshSharing.command(program, SshConnection.destination(this.address.uri())));
+		List<String> words = new ArrayList<>(
+				SshSharing.command(program, SshConnection.destination(this.address.uri())));
 		words.add(line);
 		return words;
 	}

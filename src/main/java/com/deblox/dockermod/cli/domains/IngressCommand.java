@@ -113,6 +113,20 @@ public final class IngressCommand implements Runnable {
 		return startProxies(nodes, email);
 	}
 
+	/** Returns whether they serve all domains, and otherwise prints why not. */
+	public boolean tryToStartProxies(List<String> nodes) {
+		try {
+			return startProxies(nodes, null) == ExitStatus.SUCCESS;
+		}
+		catch (CommandException ex) {
+			this.parent.err().printNow(ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return false;
+	}
+
 	/** Waits until they serve, and returns the exit status. */
 	public int startProxies(List<String> nodes, @Nullable String email) throws InterruptedException {
 		ObjectNode body = JsonNodeFactory.instance.objectNode().put("email", email);

@@ -110,25 +110,13 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		// until this, the revoked tokens are valid
 		restore.restoreState();
 		others.forEach((host) -> join(host, restore.cluster()));
-		int status = this.withoutProjects ? restore.finish() : restore.restoreProjects(names, this::startProxies);
+		int status = this.withoutProjects ? restore.finish()
+				: restore.restoreProjects(names, new IngressCommand(command)::tryToStartProxies);
 		say((status != ExitStatus.SUCCESS) ? "Not everything is back: fix the errors, and repeat the command."
 				: this.withoutProjects ? "To restore the projects, repeat the command without --no-projects."
 						: "The cluster is back. To go on with its nightly backups, run 'dockermod backups setup "
 								+ settings + restore.formerOptions() + "'.");
 		return status;
-	}
-
-	private boolean startProxies(List<String> nodes) {
-		try {
-			return new IngressCommand(this.cluster.parent()).startProxies(nodes, null) == ExitStatus.SUCCESS;
-		}
-		catch (CommandException ex) {
-			this.cluster.parent().err().printNow(ex.getMessage());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		return false;
 	}
 
 	private String time(NightlyClient client) {

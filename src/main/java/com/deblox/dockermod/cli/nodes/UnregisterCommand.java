@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.HostLoss;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 @Command(name = "unregister",
 		description = "Takes a node out of use: it gets no new containers, and lists leave it out. Its "
-				+ "containers keep running. The cluster forgets a lost node, which frees the names of its containers and volumes.")
+				+ "containers keep running. The cluster forgets a lost node, which frees the names of its containers and volumes. Its projects then wait for their data: see 'nodes recover'.")
 public final class UnregisterCommand implements Callable<Integer> {
 
 	private final Invocation parent;
@@ -50,6 +51,8 @@ public final class UnregisterCommand implements Callable<Integer> {
 		else {
 			unregister(cluster);
 		}
+		HostLoss.find(this.parent.node(), this.node)
+			.ifPresent((loss) -> loss.describe(this.parent.environment().clock().instant()).forEach(cluster::say));
 		return ExitStatus.SUCCESS;
 	}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.DryRun;
@@ -57,6 +58,17 @@ public final class RestartCommand implements Callable<Integer> {
 	public Integer call() {
 		ProjectRun run = this.project.open(this.parent, null);
 		return this.dryRun ? restart(run) : this.turn.during(run, this.node, false, this::restart);
+	}
+
+	/**
+	 * Restarts services for another command, which also creates their missing replicas.
+	 */
+	public static void restart(Invocation parent, ProjectName project, List<String> services) {
+		RestartCommand command = new RestartCommand();
+		command.parent = parent;
+		command.services = services;
+		command.turn.during(new ProjectRun(parent, project.name(), project.owner(), null), null, false,
+				command::restart);
 	}
 
 	private int restart(ProjectRun run) {

@@ -13,8 +13,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param clusterAddress the name of the cluster, and the beginning of its addresses on
  * the bus. Nodes with different names do not join each other. Letters, digits, '_', '.'
  * and '-', at most 64
- * @param lostNodeRetention the time for which lists contain a lost node. The names of its
- * containers and volumes stay taken until the node is back or unregistered. 1ms to 365d
+ * @param lostNodeRetention the time for which lists of containers and volumes report a
+ * lost node as missing. It stays in the list of nodes, and its names stay taken, until it
+ * is back or unregistered. 1ms to 365d
  * @param join whether this node joins other nodes. With {@code false}, it stays alone
  */
 @ConfigurationProperties("dockermod")

@@ -39,7 +39,10 @@ public enum Capability {
 	RESTORE_SKIPS,
 
 	/** It keeps the logs of the containers that nodes replace. */
-	KEPT_LOGS;
+	KEPT_LOGS,
+
+	/** It protects the data that was lost with a host, and restores only that. */
+	LOST_DATA;
 
 	static final Set<Capability> ALL = Set.of(values());
 

@@ -45,9 +45,8 @@ final class ClusterHealth implements HealthIndicator, MeterBinder {
 		if (isUnavailable) {
 			health.withDetail("address", "The host no longer has the address at which this node listens");
 		}
-		return health
-			.withDetail("nodes",
-					this.nodes.all().stream().collect(Collectors.toMap((node) -> node.name().value(), Node::state)))
+		return health.withDetail("nodes",
+				this.nodes.allKnown().stream().collect(Collectors.toMap((node) -> node.name().value(), Node::state)))
 			.build();
 	}
 
@@ -74,7 +73,7 @@ final class ClusterHealth implements HealthIndicator, MeterBinder {
 	}
 
 	private long count(Predicate<Node> condition) {
-		return this.nodes.all().stream().filter(condition).count();
+		return this.nodes.allKnown().stream().filter(condition).count();
 	}
 
 }

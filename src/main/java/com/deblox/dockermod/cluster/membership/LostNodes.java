@@ -70,10 +70,11 @@ final class LostNodes {
 				this.pool.forget(node);
 			}
 			else if (isLostForLong && this.unlisted.add(node.member())) {
-				logger
-					.warn("{} is lost since {}. This is longer than dockermod.lost-node-retention, so lists no longer "
-							+ "contain it. The names of its containers and volumes are free when somebody runs "
-							+ "'dockermod nodes unregister {}'", node.name(), node.lostSince(), node.name());
+				logger.warn(
+						"{} is lost since {}. This is longer than dockermod.lost-node-retention, so lists of containers no longer "
+								+ "miss it. The names of its containers and volumes are free when somebody runs "
+								+ "'dockermod nodes unregister {}'",
+						node.name(), node.lostSince(), node.name());
 				this.nodes.notifyListeners();
 			}
 		}

@@ -56,6 +56,7 @@ public final class NodePool {
 		NodeRecord record = this.records.get(name.value());
 		if (record != null && this.nodes.isLost(record)) {
 			forget(record);
+			awaitOthers(name);
 		}
 		else {
 			setRegistered(name, false);

@@ -212,7 +212,7 @@ public final class Nodes {
 
 	private EngineException notFound(String name) {
 		String shown = (name.length() > MAX_NAME) ? name.substring(0, SHOWN) + "…" : name;
-		String known = all().stream().map((node) -> node.name().value()).collect(Collectors.joining(", "));
+		String known = allKnown().stream().map((node) -> node.name().value()).collect(Collectors.joining(", "));
 		return new EngineException(ErrorCode.NOT_FOUND, null, "No such node: " + shown + ". The nodes are: " + known);
 	}
 
@@ -343,8 +343,15 @@ public final class Nodes {
 	 * @return whether no host is expected to have its containers
 	 */
 	public boolean isGone(NodeName name) {
-		return isForgotten(name) && presentName(name, 0).equals(name)
-				&& this.members.values().stream().map(Members::nameOf).noneMatch(name::equals);
+		return isForgotten(name) && presentName(name, 0).equals(name) && !hasJoined(name);
+	}
+
+	/**
+	 * Whether a member has a name. A starting node counts as lost until it has written
+	 * its record.
+	 */
+	public boolean hasJoined(NodeName name) {
+		return this.members.values().stream().map(Members::nameOf).anyMatch(name::equals);
 	}
 
 	/** Whether this record is left over from a forgotten node. */

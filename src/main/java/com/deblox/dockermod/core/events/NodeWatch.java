@@ -27,7 +27,7 @@ final class NodeWatch {
 	NodeWatch(Nodes nodes, Clock clock) {
 		this.nodes = nodes;
 		this.clock = clock;
-		nodes.all().forEach((node) -> this.known.put(node.name(), node));
+		nodes.allKnown().forEach((node) -> this.known.put(node.name(), node));
 	}
 
 	Set<NodeName> known() {
@@ -37,7 +37,7 @@ final class NodeWatch {
 	List<Change> findChanges() {
 		List<Change> changes = new ArrayList<>();
 		Set<NodeName> gone = new HashSet<>(this.known.keySet());
-		for (Node now : this.nodes.all()) {
+		for (Node now : this.nodes.allKnown()) {
 			gone.remove(now.name());
 			Node before = this.known.put(now.name(), now);
 			if (before == null && now.isLost()) {
@@ -53,7 +53,7 @@ final class NodeWatch {
 		}
 		for (NodeName name : gone) {
 			// a record can be missing for a moment while its node writes it again
-			if (this.nodes.isForgotten(name) || this.nodes.isLost(name)) {
+			if (this.nodes.isForgotten(name)) {
 				this.known.remove(name);
 				changes.add(new Change(name, EventData.of(EventKind.NODE_UNREGISTERED, this.clock.instant())));
 			}

@@ -45,6 +45,12 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	 */
 	public static final String CLONED_FROM = "dockermod.cloned-from";
 
+	/**
+	 * The key among the labels of an entry that has a letter for each of its files:
+	 * {@code r} for a path that it only reads. Containers do not have this label.
+	 */
+	public static final String ACCESS = "dockermod.access";
+
 	/** Every daemon has these networks. */
 	public static final Set<String> PREDEFINED_NETWORKS = Set.of("", "default", "bridge", "host", "none", "nat");
 
@@ -89,6 +95,17 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	/** Whether it can have more mounts than the index keeps. */
 	public boolean mayHaveFurtherFiles() {
 		return this.files == null || this.files.size() >= ContainerListReader.MOST_FILES;
+	}
+
+	/** Whether it is known to mount a path of the host only for reading. */
+	public boolean onlyReads(String path) {
+		return this.files != null && this.labels.getOrDefault(ACCESS, "").startsWith("r", this.files.indexOf(path));
+	}
+
+	/** Returns {@code false} also if its node has not reported its traits. */
+	public boolean has(ReplicaTrait trait) {
+		Set<ReplicaTrait> traits = ReplicaTrait.of(this);
+		return traits != null && traits.contains(trait);
 	}
 
 	public boolean isCloned() {

@@ -77,6 +77,13 @@ public final class ContainerIndex {
 		return this.map.get(node, id);
 	}
 
+	/**
+	 * Returns the containers of each name that several have, superseded ones included.
+	 */
+	public Stream<List<ContainerEntry>> namesakes() {
+		return this.idsByName.shared().map((ids) -> entries(ids.stream()).toList());
+	}
+
 	public List<ContainerEntry> byName(String name) {
 		List<ContainerEntry> found = new ArrayList<>();
 		for (String id : this.idsByName.get(name)) {
@@ -113,13 +120,13 @@ public final class ContainerIndex {
 	}
 
 	/**
-	 * Sets the test for containers that have failed over to another host, or that compose
+	 * Adds a test for containers that have failed over to another host, or that compose
 	 * has replaced there. Their names mean the newer copies.
 	 * @param isSuperseded gets the arguments of {@link #isSuperseded(NodeName, String)},
 	 * and must not block
 	 */
-	public void setSuperseded(BiPredicate<@Nullable NodeName, String> isSuperseded) {
-		this.isSuperseded = isSuperseded;
+	public synchronized void addSuperseded(BiPredicate<@Nullable NodeName, String> isSuperseded) {
+		this.isSuperseded = this.isSuperseded.or(isSuperseded);
 	}
 
 	/**

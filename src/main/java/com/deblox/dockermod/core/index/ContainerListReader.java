@@ -1,11 +1,13 @@
 package com.deblox.dockermod.core.index;
 
 import java.io.InputStream;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -108,6 +110,13 @@ final class ContainerListReader {
 		container.labels.computeIfPresent(Caller.OWNER, (label, claimed) -> this.owners.ownerOf(container.id));
 		if (container.isOfCompose) {
 			container.labels.put(ReplicaTrait.KEY, ReplicaTrait.write(container.traits));
+		}
+		if (!container.readOnly.isEmpty()) {
+			container.labels.put(ContainerEntry.ACCESS,
+					files(container).stream()
+						.map((file) -> (Collections.frequency(container.readOnly, file) == Collections
+							.frequency(container.mounts, file)) ? "r" : "w")
+						.collect(Collectors.joining()));
 		}
 		container.labels.replaceAll((label, value) -> ContainerEntry.indexed(value).intern());
 		return Map.copyOf(container.labels);

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ final class IdsByName {
 			return (id != null) ? Set.of(id) : Set.of();
 		}
 		return with(more, id);
+	}
+
+	Stream<Set<String>> shared() {
+		return this.others.keySet().stream().map(this::get);
 	}
 
 	void add(String name, String id) {

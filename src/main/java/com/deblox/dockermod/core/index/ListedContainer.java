@@ -47,6 +47,9 @@ final class ListedContainer {
 	/** The sources of its binds, and the names of its volumes. */
 	final List<String> mounts = new ArrayList<>();
 
+	/** The sources of its read-only binds. */
+	final List<String> readOnly = new ArrayList<>();
+
 	final Set<ReplicaTrait> traits = EnumSet.noneOf(ReplicaTrait.class);
 
 	/** Whether compose has created it. */
@@ -123,7 +126,12 @@ final class ListedContainer {
 		forEachField((field) -> mount.put(field, text()));
 		note(ReplicaTrait.ANONYMOUS_VOLUME, DockerFormat.isId(mount.getOrDefault("Name", "")));
 		switch (mount.getOrDefault("Type", "")) {
-			case "bind" -> this.mounts.add(mount.getOrDefault("Source", ""));
+			case "bind" -> {
+				this.mounts.add(mount.getOrDefault("Source", ""));
+				if ("false".equals(mount.get("RW"))) {
+					this.readOnly.add(this.mounts.getLast());
+				}
+			}
 			case "volume" -> this.mounts.add(mount.getOrDefault("Name", ""));
 			default -> {
 				// no other container can refer to it

@@ -58,6 +58,7 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 		Set<NodeName> homes = ofData(project);
 		if (homes.isEmpty()) {
 			homes.addAll(this.resources.nodesOfNetworks(project));
+			homes.removeIf((home) -> this.resources.isReplaced(project, home));
 		}
 		return homes;
 	}
@@ -87,6 +88,7 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 					&& !(hasContainers && this.containers.hasFailedOver(project, home)))
 			.toList()
 			.forEach(homes::add);
+		homes.removeIf((home) -> this.resources.isReplaced(project, home));
 		return homes;
 	}
 
@@ -164,7 +166,8 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 	 * @param indexed the home that the index has so far
 	 */
 	private NodeName keepHeir(String project, NodeName first, NodeName indexed) {
-		return (indexed.equals(first) || this.nodes.isGone(first) || hasOwnPart(first, project)) ? first : indexed;
+		return (indexed.equals(first) || this.nodes.isGone(first)
+				|| (hasOwnPart(first, project) && !this.resources.isReplaced(project, first))) ? first : indexed;
 	}
 
 	private boolean hasOwnPart(NodeName host, String project) {

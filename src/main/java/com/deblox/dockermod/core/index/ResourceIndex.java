@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -30,6 +31,8 @@ public final class ResourceIndex {
 	private final NodeCounts networksOfProjects = new NodeCounts();
 
 	private final FormerHomes formerHomes;
+
+	private volatile BiPredicate<String, NodeName> isReplaced = (project, host) -> false;
 
 	ResourceIndex(ShardedMap<ResourceEntry> map, Clock clock) {
 		this.map = map;
@@ -161,6 +164,19 @@ public final class ResourceIndex {
 	 */
 	public Set<NodeName> nodesOfNetworks(String project) {
 		return this.networksOfProjects.nodes(project);
+	}
+
+	/**
+	 * Sets the test for a host that has returned with a part of a project that has gone
+	 * on without it.
+	 * @param isReplaced gets the key of the project and the host, and must not block
+	 */
+	public void setReplaced(BiPredicate<String, NodeName> isReplaced) {
+		this.isReplaced = isReplaced;
+	}
+
+	boolean isReplaced(String project, NodeName host) {
+		return this.isReplaced.test(project, host);
 	}
 
 	/**

@@ -31,10 +31,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Prunes this host's volumes, but spares those that tasks need, and the old volumes that
- * moves left in the last day. Docker's filters cannot express that, because
- * {@code label!} spares only a volume with all of its labels. So if a prune would reach
- * such a volume, the node removes the others one by one.
+ * Prunes this host's volumes, but spares those that tasks need, those that a host has set
+ * aside at its return, and the old volumes that moves left in the last day. Docker's
+ * filters cannot express that, because {@code label!} spares only a volume with all of
+ * its labels. So if a prune would reach such a volume, the node removes the others one by
+ * one.
  */
 public final class VolumePruneFilter implements EngineFilter {
 
@@ -71,7 +72,7 @@ public final class VolumePruneFilter implements EngineFilter {
 		boolean meansOld = labels.stream().anyMatch((label) -> label.split("=", 2)[0].equals(Labels.MOVED));
 		List<VolumeDetails> unused = listUnused(labels, request, client);
 		List<TaskNeeds> tasks = unused.isEmpty() ? List.of() : this.directory.needs((project) -> true);
-		if (!unused.removeIf((volume) -> (!meansOld && isRecentlyMoved(volume))
+		if (!unused.removeIf((volume) -> (!meansOld && isRecentlyMoved(volume)) || volume.hasLabel(Labels.REPLACED)
 				|| tasks.stream().anyMatch((task) -> task.needsVolume(volume.name(), volume.owner())))) {
 			return next.execute(request);
 		}

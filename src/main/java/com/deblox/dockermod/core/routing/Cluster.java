@@ -18,9 +18,15 @@ public interface Cluster extends Engine {
 	NodeName self();
 
 	/**
-	 * Returns all known nodes, lost ones included, sorted by name.
+	 * Returns the nodes that requests ask or miss, sorted by name. A lost one is among
+	 * them for the time of its retention.
 	 */
 	List<Node> nodes();
+
+	/** Also returns the nodes that have been lost for longer. People see this list. */
+	default List<Node> knownNodes() {
+		return nodes();
+	}
 
 	/**
 	 * Finds a node.

@@ -63,6 +63,11 @@ public final class ClusterEngine implements Cluster {
 	}
 
 	@Override
+	public List<Node> knownNodes() {
+		return this.nodes.allKnown();
+	}
+
+	@Override
 	public Node node(String name) {
 		return this.nodes.get(name);
 	}

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.core.routing;
 
+import java.util.function.Consumer;
+
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.NodePool;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -14,9 +16,19 @@ public final class NodeAdministration {
 
 	private final RoleRights rights;
 
+	private volatile Consumer<String> beforeUnregister = (node) -> {
+	};
+
 	NodeAdministration(NodePool pool, RoleRights rights) {
 		this.pool = pool;
 		this.rights = rights;
+	}
+
+	/**
+	 * Sets a step that runs while the index still has what a lost node had. It can block.
+	 */
+	public void beforeUnregister(Consumer<String> step) {
+		this.beforeUnregister = step;
 	}
 
 	/**
@@ -35,6 +47,7 @@ public final class NodeAdministration {
 	 */
 	public void unregister(String node, RequestContext context) {
 		this.rights.checkAdministration(context, "unregister a node");
+		this.beforeUnregister.accept(node);
 		this.pool.unregister(node);
 	}
 

@@ -26,6 +26,7 @@ import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
 import com.deblox.dockermod.features.backups.restore.RestoreReceiver;
 import com.deblox.dockermod.features.backups.restore.RestoreSecrets;
 import com.deblox.dockermod.features.backups.restore.RestoreSurvey;
+import com.deblox.dockermod.features.backups.restore.RestoredLosses;
 import com.deblox.dockermod.features.backups.restore.StartingRestore;
 import com.deblox.dockermod.features.backups.save.BackupPlanner;
 import com.deblox.dockermod.features.backups.save.BackupSequence;
@@ -34,7 +35,6 @@ import com.deblox.dockermod.features.backups.save.ExpectedData;
 import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
-
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -46,8 +46,8 @@ import org.springframework.context.annotation.Import;
 		DataSwap.Settlement.class, BackupImages.class, Backups.class, BackupPlanner.class, BackupSequence.class,
 		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
 		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,
-		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, FormerManifest.class, DumpLoader.class,
-		BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })
+		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class, FormerManifest.class,
+		DumpLoader.class, BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })
 class BackupsConfiguration {
 
 	@Bean

@@ -13,6 +13,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
@@ -60,9 +62,13 @@ class BackupsController {
 
 	private final BackupRecords records;
 
+	private final LostParts lost;
+
 	private final Observations observations;
 
-	BackupsController(Backups backups, RestoreForwarder restores, BackupRecords records, Observations observations) {
+	BackupsController(Backups backups, RestoreForwarder restores, BackupRecords records, Observations observations,
+			LostParts lost) {
+		this.lost = lost;
 		this.records = records;
 		this.restores = restores;
 		this.backups = backups;
@@ -143,7 +149,13 @@ class BackupsController {
 	void forget(HttpServletRequest request, HttpServletResponse response) throws IOException {
 		MoveOrder order = MovesController.order(request, "", MoveOrder::readBackup);
 		this.backups.checkRights(ObservedRequests.context(request));
-		this.records.forget(order);
+		ProjectName project = ProjectName.of(order.owner(), order.name());
+		if (this.lost.giveUp(project)) {
+			this.records.forget(project);
+		}
+		else {
+			this.records.forget(order);
+		}
 		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
 	}
 

@@ -14,7 +14,7 @@
 				"membership", "observability", "rest", "security", "web", "archive", "bytes", "client", "docker",
 				"engine", "formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
 				"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "snapshots", "secrets",
-				"compose", "replication", "settings", "problems", "updates", "rights", "images" })
+				"compose", "replication", "settings", "problems", "updates", "rights", "images", "losses" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -15,9 +16,11 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
-import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -73,9 +76,12 @@ public final class Projects implements Secrets.Deployments {
 
 	private final DeployList list;
 
+	private final LostParts lost;
+
 	Projects(Cluster cluster, ProjectTargets targets, ProjectContainers containers, ProjectPlaces places,
 			ProjectDirectory directory, ProjectStore store, DeployHistory history, DeployDispatch dispatch,
-			ProjectEraser eraser, DeployList list) {
+			ProjectEraser eraser, DeployList list, LostParts lost) {
+		this.lost = lost;
 		this.cluster = cluster;
 		this.targets = targets;
 		this.containers = containers;
@@ -160,8 +166,47 @@ public final class Projects implements Secrets.Deployments {
 		if (draft.length > LONGEST_BODY) {
 			throw ProjectDraft.tooLarge();
 		}
+		if (verb != ComposeVerb.DOWN && verb != ComposeVerb.PROGRESS) {
+			checkLostData(project, target.context().caller());
+		}
+		if (verb == ComposeVerb.DEPLOY) {
+			followGoneHome(project);
+		}
 		return this.dispatch.send(project, verb, new DeployDispatch.Options(to, turn, author, target.administrator()),
 				(draft.length > 0) ? draft : null, target.context());
+	}
+
+	/**
+	 * The node that deploys knows which services need the data, unless it is gone or
+	 * older.
+	 */
+	private void checkLostData(ProjectId project, Caller caller) {
+		findLostData(project).ifPresent((part) -> {
+			if (this.directory.isHomeGone(project)
+					|| this.cluster.node(this.places.runnerOf(project, caller).value()).lacks(Capability.LOST_DATA)) {
+				throw new EngineException(ErrorCode.CONFLICT, null, LostParts.explain(part));
+			}
+		});
+	}
+
+	private Optional<LostPart> findLostData(ProjectId project) {
+		return NodeName.isValid(project.node()) ? this.lost.missedBy(project.projectName(), project.home()).findFirst()
+				: Optional.empty();
+	}
+
+	/**
+	 * Takes over the history of a home that is gone, which would otherwise run the old
+	 * jobs after its return.
+	 */
+	private void followGoneHome(ProjectId project) {
+		if (this.store.find(project) == null && findLostData(project).isEmpty()
+				&& this.directory.homesOfData(project.projectName()).isEmpty()) {
+			this.directory.withRecords(project.projectName())
+				.stream()
+				.filter(this.directory::isHomeGone)
+				.findFirst()
+				.ifPresent((gone) -> moved(gone, this.cluster.node(project.node()).name()));
+		}
 	}
 
 	/**
@@ -262,10 +307,9 @@ public final class Projects implements Secrets.Deployments {
 		if (this.store.find(project) != null) {
 			return;
 		}
-		this.directory.find(project.projectName())
+		this.directory.withRecords(project.projectName())
 			.stream()
-			.sorted(ProjectEntry.NEWEST_FIRST)
-			.flatMap((entry) -> Stream.ofNullable(this.store.find(entry.id())))
+			.flatMap((home) -> Stream.ofNullable(this.store.find(home)))
 			.filter((stored) -> Stream.ofNullable(this.directory.heirOf(stored.project()))
 				.anyMatch((heir) -> heir.value().equals(project.node()))
 					|| this.containers.hasFailedOver(project, stored, context))

@@ -14,7 +14,6 @@ import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.peer.Engines;
-import com.deblox.dockermod.cluster.peer.PeerStreams;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.events.RelocationListener;
 import com.deblox.dockermod.core.images.NeededImages;
@@ -41,7 +40,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ FailoverController.class, RelocationAudit.class, LineageLocks.class, ClusterFailovers.class,
-		GuardedCopies.class })
+		GuardedCopies.class, HostProbes.class })
 class FailoverConfiguration {
 
 	/** Adds the listeners here, before any takeover can run. */
@@ -53,9 +52,11 @@ class FailoverConfiguration {
 	}
 
 	@Bean
-	Leftovers leftovers(DurableMaps maps, CopyRecords copies, ContainerIndex index, ResourceIndex resources) {
+	Leftovers leftovers(DurableMaps maps, CopyRecords copies, ContainerIndex index, ResourceIndex resources,
+			Nodes nodes) {
 		Leftovers leftovers = new Leftovers(maps.open("leftovers", Leftover.class), copies, index, resources);
-		index.setSuperseded((node, id) -> copies.isSuperseded(node, id) || leftovers.isSuperseded(node, id));
+		leftovers.expireWith(nodes);
+		index.addSuperseded((node, id) -> copies.isSuperseded(node, id) || leftovers.isSuperseded(node, id));
 		index.setFailedOver(copies::hasFailedOver);
 		return leftovers;
 	}
@@ -144,9 +145,9 @@ class FailoverConfiguration {
 	}
 
 	@Bean(initMethod = "start")
-	FailoverCoordinator coordinator(IdentityGuard identity, HostNotices notices, Rescheduler rescheduler, Nodes nodes,
-			PeerStreams streams, LeaseAcquirer acquirer, ContainerIndex index) {
-		return new FailoverCoordinator(identity, notices, rescheduler, new HostProbes(nodes, streams), acquirer, index);
+	FailoverCoordinator coordinator(IdentityGuard identity, HostNotices notices, Rescheduler rescheduler,
+			HostProbes probes, LeaseAcquirer acquirer, ContainerIndex index) {
+		return new FailoverCoordinator(identity, notices, rescheduler, probes, acquirer, index);
 	}
 
 	@Bean

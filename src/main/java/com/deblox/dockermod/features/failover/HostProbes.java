@@ -25,9 +25,14 @@ import com.deblox.dockermod.cluster.peer.PeerStreams;
  * Finds out whether a lost node or its host still answers, and whether this node is the
  * one that is cut off.
  */
-record HostProbes(Nodes nodes, PeerStreams streams) {
+public record HostProbes(Nodes nodes, PeerStreams streams) {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+	/** Whether the host of a lost node is certainly on. Blocks briefly. */
+	public boolean answers(NodeName node) {
+		return ask(node) != FailoverPolicy.Answer.NONE;
+	}
 
 	FailoverPolicy.Answer ask(NodeName node) {
 		InetSocketAddress address = this.nodes.lastStreamAddress(node);

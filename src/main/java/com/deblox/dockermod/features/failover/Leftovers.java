@@ -13,6 +13,8 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cluster.membership.LocalCopy;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class Leftovers {
 
 	/**
-	 * How long a record lasts. A host that returns later keeps its containers until the
-	 * next deploy.
+	 * How long a record lasts at least. It also waits for its host, however late that
+	 * returns.
 	 */
 	private static final Duration KEPT = Duration.ofDays(30);
 
@@ -48,7 +50,15 @@ final class Leftovers {
 		this.copies = copies;
 		this.containers = containers;
 		this.resources = resources;
-		map.expire((leftover) -> leftover.changed() < copies.now() - KEPT.toMillis());
+	}
+
+	/** Lets a record expire once its host has been back for a day. */
+	void expireWith(Nodes nodes) {
+		this.map.expire((leftover) -> {
+			Node host = nodes.find(new NodeName(leftover.node()));
+			return leftover.changed() < this.copies.now() - KEPT.toMillis() && host != null && host.isTracked()
+					&& host.since().plus(Duration.ofDays(1)).toEpochMilli() < this.copies.now();
+		});
 	}
 
 	/** The listener first gets each existing record. It must not block. */

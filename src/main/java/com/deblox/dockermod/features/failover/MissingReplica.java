@@ -121,8 +121,9 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 			return "Repeat the command when " + node + " is back, or " + LeaseProperties.PLANNED.toSeconds()
 					+ " s after its stop";
 		}
-		return failsOver() ? "Repeat the command when 'dockermod failover' shows it on another host" : "Bring " + node
-				+ " back, or give up its containers and volumes with 'dockermod nodes unregister " + node + "'";
+		return failsOver() ? "Repeat the command when 'dockermod failover' shows it on another host"
+				: "Bring " + node + " back, restore its projects with 'dockermod nodes recover " + node
+						+ "', or give up its containers with 'dockermod nodes unregister " + node + "'";
 	}
 
 }

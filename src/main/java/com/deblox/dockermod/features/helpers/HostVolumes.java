@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -26,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param work the id of the move, or of the restore
  */
 public record HostVolumes(DataHost host, String work) {
+
+	/** Follows the former name of a volume that {@link #setAside} has created. */
+	public static final String ASIDE = ".dockermod-replaced-";
 
 	private static final String DATA = "/_data";
 
@@ -69,6 +73,11 @@ public record HostVolumes(DataHost host, String work) {
 	/** Whether a move has created a volume for its own use, or has left it behind. */
 	public static boolean isOfMove(VolumeDetails volume) {
 		return Stream.of(Labels.HELPER, Labels.MOVED).anyMatch(volume::hasLabel);
+	}
+
+	/** Whether a node has named a volume, as for the copy or the old data of a move. */
+	public static boolean isNamedByNode(String volume) {
+		return Stream.of(NEW, OLD, ASIDE).anyMatch(volume::contains);
 	}
 
 	public String stagingName(String volume) {
@@ -189,10 +198,22 @@ public record HostVolumes(DataHost host, String work) {
 		String owner = project.endsWith("/" + subject) ? project.split("/", 2)[0]
 				: volumes.stream().map(DataHost::owner).max(Comparator.naturalOrder()).orElse("");
 		names.forEach((name) -> createOld(name, subject, owner));
+		moveOut(volumes, this::oldName);
+	}
+
+	/** As {@link #retire}, for volumes that were replaced while this host was lost. */
+	public void setAside(List<VolumeDetails> volumes, UnaryOperator<String> newName) {
+		volumes.forEach((volume) -> create(newName.apply(volume.name()), Labels.REPLACED, volume.name(),
+				volume.owner().isEmpty() ? Map.of() : Map.of(Caller.OWNER, volume.owner())));
+		moveOut(volumes, newName);
+	}
+
+	private void moveOut(List<VolumeDetails> volumes, UnaryOperator<String> newName) {
 		try (HelperContainer helper = openFolders(volumes.getFirst())) {
 			helper
-				.open(names.stream().flatMap((name) -> Stream.of(folder(name), folder(oldName(name)))).toList(),
-						"retire")
+				.open(volumes.stream()
+					.flatMap((one) -> Stream.of(folder(one.name()), folder(newName.apply(one.name()))))
+					.toList(), "retire")
 				.text();
 		}
 	}

@@ -50,7 +50,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
-			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED);
+			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
+			Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -115,6 +116,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
+			case DATA_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA -> this.kind.label() + "/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
@@ -154,8 +156,9 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	}
 
 	Shown shownTo(Caller caller) {
-		// the notice of a host names the containers of all owners
-		boolean hasReason = !this.reason.isEmpty() && (!NOTICES.contains(this.kind) || caller.sees(null));
+		boolean namesAllOwners = NOTICES.contains(this.kind) || this.kind == Kind.NODE_LOST
+				|| this.kind == Kind.NODE_STOPPED;
+		boolean hasReason = !this.reason.isEmpty() && (!namesAllOwners || caller.sees(null));
 		String shownReason = (mayQuoteDaemon() && !caller.owns(this.owner)) ? Caller.HIDDEN_ERROR : reasonFor(caller);
 		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
 				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
@@ -182,8 +185,11 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	/** The kinds of problems, the most severe first. */
 	public enum Kind {
 
-		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), NOT_SERVING("does not serve"),
-		ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
+		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), DUPLICATE_REPLICA("runs a replica twice"),
+
+		DATA_LOST("has lost data with a host"),
+
+		NOT_SERVING("does not serve"), ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
 		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),
 		STATE_UNSAVED("cannot write its state"), DISK_FULL("has a nearly full disk"),
 		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
@@ -193,6 +199,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
 		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
 		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
+		DATA_SET_ASIDE("has its former data on a host that has returned"),
+
 		JOB_FAILED("has a scheduled job that has not succeeded"),
 		NOT_SPREAD("has all replicas of a service on one host");
 

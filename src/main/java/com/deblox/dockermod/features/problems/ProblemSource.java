@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.problems;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.engine.NodeName;
+
 /**
  * A bean through which a feature hands in its problems, for the list, the webhook and
  * {@code dockermod doctor}.
@@ -10,5 +12,10 @@ public interface ProblemSource {
 
 	/** Returns those of the whole cluster. It must answer from memory, on any thread. */
 	List<Problem> problems();
+
+	/** Says what is at stake with a lost node, for administrators, or nothing. */
+	default String explainLoss(NodeName node) {
+		return "";
+	}
 
 }

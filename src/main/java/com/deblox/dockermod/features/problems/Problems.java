@@ -73,7 +73,7 @@ public final class Problems {
 	List<Problem> all() {
 		List<Problem> all = new ArrayList<>();
 		Set<NodeName> reporting = new HashSet<>();
-		for (Node node : this.nodes.all().stream().filter(Node::registered).toList()) {
+		for (Node node : this.nodes.allKnown().stream().filter(Node::registered).toList()) {
 			addOwn(node, all);
 			if (node.state() == NodeState.UP) {
 				reporting.add(node.name());
@@ -87,7 +87,8 @@ public final class Problems {
 	private void addOwn(Node node, List<Problem> all) {
 		Instant asOf = node.trackedAsOf(this.clock.instant());
 		if (node.isLost()) {
-			all.add(Problem.of(node.leaving() ? Kind.NODE_STOPPED : Kind.NODE_LOST, node.name(), node.since(), ""));
+			all.add(Problem.of(node.leaving() ? Kind.NODE_STOPPED : Kind.NODE_LOST, node.name(), node.since(),
+					this.others.explainLoss(node.name())));
 		}
 		else if (node.state() == NodeState.ENGINE_DOWN) {
 			all.add(Problem.of(Kind.ENGINE_DOWN, node.name(), node.since(), ""));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.DaemonMonitor;
@@ -58,8 +59,19 @@ class ProblemsConfiguration {
 	@Bean
 	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, List<ProblemSource> sources,
 			Clock clock) {
-		return new Problems(nodes, reported, index,
-				() -> sources.stream().flatMap((source) -> source.problems().stream()).toList(), clock);
+		return new Problems(nodes, reported, index, new ProblemSource() {
+
+			@Override
+			public List<Problem> problems() {
+				return sources.stream().flatMap((source) -> source.problems().stream()).toList();
+			}
+
+			@Override
+			public String explainLoss(NodeName node) {
+				return sources.stream().map((source) -> source.explainLoss(node)).collect(Collectors.joining());
+			}
+
+		}, clock);
 	}
 
 	@Bean

@@ -34,7 +34,7 @@ final class NodeActions {
 	}
 
 	ActionResult list(ActionRequest request) {
-		List<NodeJson> nodes = this.cluster.nodes()
+		List<NodeJson> nodes = this.cluster.knownNodes()
 			.stream()
 			.map((node) -> NodeJson.of(node, this.loads.apply(node.name()), request.context().caller()))
 			.toList();

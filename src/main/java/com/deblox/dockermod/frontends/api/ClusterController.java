@@ -53,7 +53,7 @@ class ClusterController {
 
 	@GetMapping("/cluster/nodes")
 	Map<String, List<NodeJson>> nodes(HttpServletRequest request) {
-		return Map.of("nodes", this.cluster.nodes().stream().map((node) -> describe(node, request)).toList());
+		return Map.of("nodes", this.cluster.knownNodes().stream().map((node) -> describe(node, request)).toList());
 	}
 
 	@GetMapping("/cluster/nodes/{name}")

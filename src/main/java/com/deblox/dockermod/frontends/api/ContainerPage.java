@@ -121,7 +121,7 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 		JsonResponses.putIfKnown(out, "owner", container.owner());
 		ObjectNode labels = out.putObject("labels");
 		container.labels().forEach(labels::put);
-		labels.remove(ReplicaTrait.KEY);
+		labels.remove(List.of(ReplicaTrait.KEY, ContainerEntry.ACCESS));
 		out.put("created", container.created());
 	}
 

@@ -12,9 +12,9 @@
  * filters and events.
  */
 @ApplicationModule(id = "dockerapi",
-		allowedDependencies = { "client", "traffic", "builds", "failover", "images", "index", "networks", "placement",
-				"provisioning", "rights", "routing", "membership", "observability", "security", "web", "bytes",
-				"capacity", "docker", "engine", "formats", "labels", "tasks", "secrets", "projects" })
+		allowedDependencies = { "client", "traffic", "builds", "failover", "recovery", "images", "index", "networks",
+				"placement", "provisioning", "rights", "routing", "membership", "observability", "security", "web",
+				"bytes", "capacity", "docker", "engine", "formats", "labels", "tasks", "secrets", "projects" })
 @NullMarked
 package com.deblox.dockermod.frontends.dockerapi;
 

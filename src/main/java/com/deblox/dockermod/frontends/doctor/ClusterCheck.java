@@ -70,7 +70,7 @@ public final class ClusterCheck {
 
 	ClusterCheck(Nodes nodes, ImageIndex images, Supplier<List<Finding>> otherFindings, HazelcastInstance hazelcast,
 			Clock clock) {
-		this(nodes.self(), nodes::all, images::outdated, otherFindings, hazelcast, clock);
+		this(nodes.self(), nodes::allKnown, images::outdated, otherFindings, hazelcast, clock);
 	}
 
 	ClusterCheck(NodeName self, Supplier<List<Node>> nodes, Supplier<Map<String, List<NodeName>>> outdated,

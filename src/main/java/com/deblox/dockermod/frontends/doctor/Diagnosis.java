@@ -63,7 +63,8 @@ final class Diagnosis {
 			if (node.state() == NodeState.LOST) {
 				error("node", name, name + " is lost since " + node.since(),
 						"Its containers answer 503, and lists say that they are not complete.",
-						"start DockerMod on it, or forget it: dockermod nodes unregister " + name);
+						"start DockerMod on it. If the host is dead, bring its projects back with 'dockermod nodes recover "
+								+ name + "'. If you need nothing of it, run 'dockermod nodes unregister " + name + "'");
 			}
 			else if (node.state() == NodeState.ENGINE_DOWN) {
 				error("docker", name, "The Docker engine of " + name + " does not answer since " + node.since(),

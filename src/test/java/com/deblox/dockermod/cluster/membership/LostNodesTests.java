@@ -16,6 +16,8 @@ import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.routing.RoutingFixtures;
+import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link LostNodes} and {@link NodePool}.
@@ -107,6 +110,8 @@ class LostNodesTests {
 		assertThat(node.nodes.all()).extracting(Node::name).doesNotContain(name);
 		assertThat(node.nodes.isListed(name)).isFalse();
 		assertThat(node.nodes.allKnown()).extracting(Node::name).contains(name);
+		assertThat(ProblemFixtures.summaries(node)).contains(name + " is lost");
+		assertThat(RoutingFixtures.engine(node, mock()).knownNodes()).extracting(Node::name).contains(name);
 		assertThat(node.nodes.get(name).draining()).as("also when it is back").isTrue();
 		assertThat(node.nodes.isForgotten(name)).as("nobody else may take the names of its volumes").isFalse();
 	}

@@ -58,7 +58,7 @@ class ContainerIndexTests {
 		this.map.put("old", old);
 		this.map.put("next", next);
 		assertThat(this.index.byName("web")).containsOnly(old, next);
-		this.index.setSuperseded((node, id) -> id.equals("old"));
+		this.index.addSuperseded((node, id) -> id.equals("old"));
 		assertThat(this.index.byName("web")).containsExactly(next);
 		assertThat(this.index.byId("old")).containsExactly(old);
 		this.map.remove("old");

@@ -41,6 +41,15 @@ class ContainerListReaderTests {
 			(id) -> id.equals("abc") ? "ann" : null);
 
 	@Test
+	void readKnowsThePathsThatNoMountWrites() {
+		ContainerEntry entry = Objects.requireNonNull(read("""
+				[{"Id": "abc", "Mounts": [{"Type": "bind", "Source": "/conf", "RW": false},
+				{"Type": "bind", "Source": "/both", "RW": false}, {"Type": "bind", "Source": "/both", "RW": true}]}]""")
+			.get("abc"));
+		assertThat(List.of("/both", "/conf", "/other")).filteredOn(entry::onlyReads).containsExactly("/conf");
+	}
+
+	@Test
 	void readKeepsWhereToLookAndNoSecrets() {
 		ContainerEntry entry = Objects.requireNonNull(read("[" + CONTAINER + "]").get("abc"));
 		assertThat(entry)

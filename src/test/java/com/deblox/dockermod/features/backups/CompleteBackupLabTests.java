@@ -177,10 +177,7 @@ class CompleteBackupLabTests extends LabTests {
 	}
 
 	private String shell(String script) {
-		return Lab.execute(List.of("sh", "-ec", """
-				export RESTIC_REPOSITORY=$0/repository RESTIC_CACHE_DIR=$0/cache RESTIC_PASSWORD=test
-				export PATH=$PATH:$PWD/script DOCKERMOD_NODE=$1 DOCKERMOD_TOKEN=$2
-				""" + script, this.folder.toString(), node1.uri(), node1.token()));
+		return MoveLab.withRepository(this.folder, script);
 	}
 
 	private void deploy(String home, String compose) throws IOException {

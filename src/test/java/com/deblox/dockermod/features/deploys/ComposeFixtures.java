@@ -32,7 +32,7 @@ public final class ComposeFixtures {
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()),
-				mock(), new DeployDispatch(cluster, directory, places, mock()), mock(), mock());
+				mock(), new DeployDispatch(cluster, directory, places, mock()), mock(), mock(), mock());
 	}
 
 }

@@ -22,8 +22,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.LocalCopy;
-import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.MemoryMaps;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -49,8 +48,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -72,7 +69,7 @@ class ComposeUpFilterTests {
 
 	private final CopyRecords copies = new CopyFixtures("a").copies;
 
-	private final Leftovers leftovers = new Leftovers(inMemory(), this.copies, this.index, this.resources);
+	private final Leftovers leftovers = new Leftovers(MemoryMaps.create(), this.copies, this.index, this.resources);
 
 	private final List<String> lost = new ArrayList<>();
 
@@ -380,18 +377,6 @@ class ComposeUpFilterTests {
 
 	private void assertRefused(EngineRequest request, String reason) {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send(request)).withMessageContaining(reason);
-	}
-
-	private static DurableMap<Leftover> inMemory() {
-		LocalCopy<Leftover> records = new LocalCopy<>();
-		DurableMap<Leftover> map = mock();
-		given(map.copy()).willReturn(records);
-		given(map.put(any())).willAnswer((call) -> {
-			Leftover leftover = call.getArgument(0);
-			records.set(leftover.key(), leftover);
-			return true;
-		});
-		return map;
 	}
 
 }

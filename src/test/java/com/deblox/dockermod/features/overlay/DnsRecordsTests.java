@@ -42,7 +42,7 @@ class DnsRecordsTests {
 		try (Neighbours neighbours = new Neighbours(directory, mock(), new ChangeSignal(), new DurableFile(null))) {
 			DnsRecords names = new DnsRecords(NETWORK, local, neighbours, new ChangeSignal(), mock(), mock());
 			assertThat(find(names, "web")).hasSize(2);
-			this.index.setSuperseded((node, id) -> id.equals(OLD.substring(0, 12)));
+			this.index.addSuperseded((node, id) -> id.equals(OLD.substring(0, 12)));
 			assertThat(find(names, "web")).containsExactly(new byte[] { 10, 9, 0, 3 });
 			assertThat(find(names, OLD.substring(0, 12))).isNull();
 		}

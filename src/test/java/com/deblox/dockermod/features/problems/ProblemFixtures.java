@@ -7,6 +7,8 @@ import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardFixtures;
 import com.deblox.dockermod.core.index.ContainerIndex;
 
+import static org.mockito.Mockito.mock;
+
 /**
  * Creates the list of problems for the tests of other packages.
  */
@@ -18,6 +20,10 @@ public final class ProblemFixtures {
 	public static Problems on(TestNode node, ContainerIndex index) {
 		return new Problems(node.nodes, ShardFixtures.alone(node.nodes.self().value(), Problem::node), index, List::of,
 				Clock.systemUTC());
+	}
+
+	public static List<String> summaries(TestNode node) {
+		return on(node, mock()).all().stream().map(Problem::summary).toList();
 	}
 
 }

@@ -27,6 +27,7 @@ import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectFixtures;
 import com.deblox.dockermod.core.provisioning.CreatePreview;
@@ -58,6 +59,7 @@ import com.deblox.dockermod.features.nightly.NightlyBackups;
 import com.deblox.dockermod.features.nightly.RunLease;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
+import com.deblox.dockermod.features.recovery.LossReport;
 import com.deblox.dockermod.features.secrets.Secrets;
 import com.deblox.dockermod.features.snapshots.SnapshotEditor;
 import com.deblox.dockermod.features.snapshots.Snapshots;
@@ -139,6 +141,12 @@ public abstract class ServedApi {
 
 	@MockitoBean
 	RunLease runLease;
+
+	@MockitoBean
+	LossReport losses;
+
+	@MockitoBean
+	LostParts lostParts;
 
 	@MockitoBean
 	CopyRemoval copyRemoval;

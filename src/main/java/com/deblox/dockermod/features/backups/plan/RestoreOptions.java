@@ -89,6 +89,11 @@ public record RestoreOptions(boolean folders, List<String> leave, boolean starts
 		return this.replaces && (this.services.isEmpty() || users.stream().anyMatch(this.services::contains));
 	}
 
+	/** Whether it replaces the containers, but no data. */
+	public boolean onlyFills() {
+		return this.services.equals(List.of(BackupTrailer.NO_SERVICE));
+	}
+
 	/** Whether it is the copy with which a nightly run tries a backup. */
 	public boolean isNightly() {
 		return this.skipped.equals(List.of(BackupTrailer.SKIP_AS_NEEDED));

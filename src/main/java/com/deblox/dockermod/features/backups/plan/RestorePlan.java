@@ -95,7 +95,7 @@ public final class RestorePlan {
 			.forEach(this::checkKept);
 		this.parts.forEach(this::checkUsers);
 		this.hosts.homeless().forEach(this::reportHomeless);
-		if (!this.request.options().services().isEmpty()) {
+		if (!this.request.options().services().isEmpty() && !this.request.options().onlyFills()) {
 			checkChosenServices();
 		}
 	}
@@ -307,6 +307,9 @@ public final class RestorePlan {
 		boolean isNew = dump.replaces().stream().allMatch(this::isWritten);
 		boolean isTouched = dump.replaces().stream().anyMatch(this::isWritten);
 		if (options.replaces() && !options.replacesDataOf(List.of(container.service())) && !isTouched) {
+			if (options.onlyFills() && dump.replaces().isEmpty() && this.hosts.current(container).isEmpty()) {
+				this.notes.fail(DumpCommands.unloaded(dump, "the archive does not say where its database is"));
+			}
 			return;
 		}
 		if (options.replaces() && isTouched && !isNew) {
@@ -329,7 +332,7 @@ public final class RestorePlan {
 		this.dumps.put(loaded, container);
 	}
 
-	private boolean isWritten(String tree) {
+	public boolean isWritten(String tree) {
 		return this.mounts.stream()
 			.noneMatch((mount) -> mount.isOnOtherStorage() && UnixPaths.isIn(tree, List.of(mount.tree())))
 				&& parts().stream()

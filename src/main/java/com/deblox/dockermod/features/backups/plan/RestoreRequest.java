@@ -127,7 +127,8 @@ public record RestoreRequest(BackupManifest manifest, RestoreOptions options, No
 	}
 
 	private void checkOptions() {
-		checkKnown("--service", this.options.services(), this.containers.stream().map(SavedContainer::service));
+		checkKnown("--service", this.options.onlyFills() ? List.of() : this.options.services(),
+				this.containers.stream().map(SavedContainer::service));
 		checkKnown("--load", this.options.loads().keySet(),
 				dumps().stream().flatMap((dump) -> Stream.ofNullable(containerOf(dump))).map(SavedContainer::service));
 		if (this.options.replaces() && !this.manifest.listsMounts()) {

@@ -65,7 +65,8 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 	private static final Duration TIME = Duration.ofMinutes(1);
 
 	/** The labels of the volumes that the nodes keep for themselves, and of copies. */
-	private static final List<String> OF_NODES = List.of(Labels.HELPER, Labels.MOVED, Labels.BUILDER, Labels.COPY);
+	private static final List<String> OF_NODES = List.of(Labels.HELPER, Labels.MOVED, Labels.REPLACED, Labels.BUILDER,
+			Labels.COPY);
 
 	Node self() {
 		return this.cluster.node(this.cluster.self().value());

@@ -22,7 +22,7 @@ import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /** Creates the volumes and folders of a backup on this host, and starts nothing. */
 public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snapshots snapshots, Holds holds,
-		BackupJournals journals, ProjectAdoption projects) {
+		BackupJournals journals, ProjectAdoption projects, RestoredLosses losses) {
 
 	/** Runs the restore, and fills its report. A dry run ends after the plan. */
 	void run(RestoreRun run, ProjectChange change) {
@@ -38,6 +38,7 @@ public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snap
 		}
 		run.storeBlobs(this.snapshots);
 		write(run, journal, plan);
+		this.losses.written(run, journal.volumes(), journal.folders());
 		try {
 			Optional.ofNullable(run.request().project())
 				.ifPresent((project) -> this.projects.adopt(project, report::warn));

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Carries out a {@link RestorePlan} as a deploy, and reports how that has ended. */
 public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupImages images, FormerManifest former,
-		DumpLoader dumps) {
+		DumpLoader dumps, RestoredLosses losses) {
 
 	/**
 	 * Deploys the project with its data.
@@ -73,6 +73,9 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 		data.unloaded()
 			.forEach(
 					(dump) -> report.fail(DumpCommands.unloaded(dump, "the compose files do not start its container")));
+		if (copy == null) {
+			this.losses.deployed(run, project, plan);
+		}
 		boolean hasAllVolumes = checkAnonymousVolumes(plan, this.projects.containersOf(project), report);
 		if (outcome.error() != null) {
 			boolean mustBuild = deploy.model()

@@ -42,6 +42,7 @@ public record StartingRestore(ProjectAdoption projects, RestoreSecrets secrets, 
 	void run(RestoreRun run, @Nullable ProjectCopy copy) {
 		StartFacts facts = look(run, copy);
 		RestorePlan plan = RestorePlan.of(run.request(), facts);
+		this.deployer.losses().check(run, facts.project(), plan);
 		if (run.options().dryRun()) {
 			reportPlan(run, plan, facts.deploy());
 			facts.deploy().findings().objections().forEach(run.report()::fail);

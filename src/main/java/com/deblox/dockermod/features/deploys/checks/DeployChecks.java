@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -83,14 +84,20 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		Supplier<List<ContainerSummary>> current = () -> run
 			.current(this.containers.list(run.project(), run.context()));
 		List<String> failures = new ArrayList<>();
-		this.ofFeatures.forEach((check) -> failures.addAll(check.checkResult(planned, current, run.progress()::print)));
+		checksOf(run.plan())
+			.forEach((check) -> failures.addAll(check.checkResult(planned, current, run.progress()::print)));
 		if (!failures.isEmpty()) {
 			throw DeployFailure.afterSuccess(String.join("\n", failures), run.project(), List.of());
 		}
 	}
 
 	private void askFeatures(DeployPlan plan, RequestContext context) {
-		this.ofFeatures.forEach((check) -> check.checkPlan(describe(plan, context)));
+		checksOf(plan).forEach((check) -> check.checkPlan(describe(plan, context)));
+	}
+
+	private Stream<FeatureCheck> checksOf(DeployPlan plan) {
+		return this.ofFeatures.stream()
+			.filter((check) -> plan.request().origin() != Origin.BACKUP || check.checksRestores());
 	}
 
 	private FeatureCheck.Planned describe(DeployPlan plan, RequestContext context) {

@@ -20,6 +20,11 @@ public interface FeatureCheck {
 	/** Adds objections and warnings, before the deploy changes anything. */
 	void checkPlan(Planned deploy);
 
+	/** Whether it also checks the deploy with which a restore starts its project. */
+	default boolean checksRestores() {
+		return true;
+	}
+
 	/**
 	 * Checks a deploy whose new version runs.
 	 * @param containers asks the daemons for the containers of its services

@@ -154,7 +154,8 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 					+ ", the project's home, whose disk is full. 'dockermod problems' shows what takes the room";
 		}
 		return " needs " + this.project.node() + ", the project's home, which is unavailable. Bring "
-				+ this.project.node() + " back, or give up its containers and volumes with 'dockermod nodes unregister "
+				+ this.project.node() + " back, restore its projects with 'dockermod nodes recover "
+				+ this.project.node() + "', or give up its containers with 'dockermod nodes unregister "
 				+ this.project.node() + "'";
 	}
 

@@ -1,0 +1,260 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
+import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.projects.RestartCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the projects of a dead host back on the others. The cluster knows what is still
+ * missing, so it can be repeated.
+ */
+public final class HostRecovery {
+
+	private final Invocation command;
+
+	private final String host;
+
+	private final BackupOutput output;
+
+	private final NightlyClient client;
+
+	private final NightlyLease lease;
+
+	private final Repository repository;
+
+	private final Function<HostLoss, HostRecoveryPlan> planner;
+
+	private final Map<StoredBackup, String> passedOver = new LinkedHashMap<>();
+
+	private final String successor;
+
+	private HostRecoveryPlan plan;
+
+	/** Reads the cluster and the repository, and changes nothing. */
+	public HostRecovery(Invocation command, String host, @Nullable String successor, String at, List<String> skipped) {
+		CliEnvironment environment = command.environment();
+		this.command = command;
+		this.host = host;
+		this.output = new BackupOutput(command.out(), command.err());
+		this.client = new NightlyClient(command::node);
+		this.lease = new NightlyLease(this.client, environment.clock(), command.err());
+		HostLoss loss = readLoss();
+		this.successor = chooseSuccessor(successor);
+		this.repository = new Repository(
+				NightlySettings.of(Path.of(NightlySettings.FOLDER), environment).withPassword(environment), environment,
+				command.err());
+		List<StoredBackup> all = this.repository.backups();
+		this.planner = (now) -> HostRecoveryPlan.of(now, all, at, skipped, environment.clock());
+		this.plan = this.planner.apply(loss);
+		this.plan.backups()
+			.forEach((one) -> one.describeNewer(all, at, environment.clock())
+				.ifPresent((warning) -> this.passedOver.put(one, warning)));
+	}
+
+	/** A new installation can be up under the name of the dead host. */
+	private HostLoss readLoss() {
+		HostLoss loss = HostLoss.read(this.command.node(), this.host);
+		boolean isGone = !this.client.objects().hosts().contains(this.host)
+				&& (loss.isKnown() || this.client.successors().containsKey(this.host));
+		if (!isGone && !isLost() && loss.parts().isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED,
+					this.host + " is not lost, so there is nothing to recover. To empty it, run 'dockermod nodes drain "
+							+ this.host + " --move'");
+		}
+		loss.checkRecoverable();
+		return loss;
+	}
+
+	private boolean isLost() {
+		return DryRun.isLost(new DryRun(this.command).node(this.host));
+	}
+
+	private String chooseSuccessor(@Nullable String chosen) {
+		List<String> usable = this.client.objects()
+			.usableHosts()
+			.stream()
+			.sorted(Comparator.comparingLong(ClusterObjects.Host::diskFree).reversed())
+			.map(ClusterObjects.Host::name)
+			.toList();
+		return ((chosen != null) ? Stream.of(chosen)
+				: Stream.concat(Stream.of(this.host, this.client.successors().getOrDefault(this.host, "")),
+						usable.stream()))
+			.filter(usable::contains)
+			.findFirst()
+			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, usable.isEmpty()
+					? "No node takes containers: 'dockermod doctor' says how to fix that"
+					: "--successor is " + chosen + ", which takes no containers: name " + String.join(" or ", usable)));
+	}
+
+	/** Prints the plan, and returns the exit status that it expects. */
+	public int preview() {
+		this.output.say(this.successor + " would take the place of " + this.host
+				+ (this.client.objects().ingressHosts().equals(List.of(this.host)) ? ", and serve the domains." : "."));
+		RecoveryTable table = new RecoveryTable();
+		seriesFor(table).preview(this.plan.backups());
+		this.plan.starts().forEach((part) -> note(table, part.subject(), Result.PLANNED_START, ""));
+		return finish(table);
+	}
+
+	/**
+	 * Unregisters the host, restores what it had, and returns the exit status.
+	 * @param ingress starts the proxies on some nodes, and says whether they serve all
+	 * domains
+	 */
+	public int run(Predicate<List<String>> ingress) {
+		return this.lease.holdDuring(() -> {
+			// the host can have returned during the question, or the wait for the lease
+			readLoss();
+			this.client.addSuccessors(Map.of(this.host, this.successor));
+			if (this.client.objects().hosts().contains(this.host) && isLost()) {
+				this.command.node().post(DockerPath.of("cluster", "nodes", this.host, "unregister"));
+				this.output.say(this.host + " is unregistered.");
+			}
+			RecoveryTable table = new RecoveryTable();
+			boolean hadDomains = !this.client.objects().hosts().contains(this.host) && replaceIngress(ingress, table);
+			this.plan = this.planner.apply(HostLoss.read(this.command.node(), this.host));
+			RestoreSeries series = seriesFor(table);
+			series.restoreAll(this.plan.backups(), this::upload);
+			for (HostLoss.Part part : this.plan.starts()) {
+				series.confirmLease();
+				start(part, table);
+			}
+			noteStillMissing(table);
+			int status = finish(table);
+			sayWhatIsLeft(status, hadDomains);
+			return status;
+		});
+	}
+
+	private RestoreSeries seriesFor(RecoveryTable table) {
+		Map<String, String> hosts = new HashMap<>();
+		// a project that has a home finds its hosts by its own rules
+		this.plan.restores().forEach((backup, part) -> {
+			if (!part.is("hasHome")) {
+				hosts.put(backup.host(), this.successor);
+			}
+		});
+		return new RestoreSeries(this.client, this.lease, this.output, table, this.plan.backups(),
+				this.passedOver.keySet(), hosts);
+	}
+
+	/** Adds the successor first, so that a repeat still finds the dead host. */
+	private boolean replaceIngress(Predicate<List<String>> ingress, RecoveryTable table) {
+		List<String> hosts = this.client.objects().ingressHosts();
+		if (hosts.equals(List.of(this.host)) && !ingress.test(List.of(this.successor))) {
+			note(table, new BackupSubject("cluster", "ingress", "", ""), Result.INCOMPLETE,
+					"Not all domains are served: 'dockermod ingress' says why");
+		}
+		if (hosts.contains(this.host) && this.client.objects().ingressHosts().size() > 1) {
+			this.client.objects().removeIngressHost(this.host);
+		}
+		return hosts.contains(this.host);
+	}
+
+	private NightlyClient.Restored upload(BackupContents contents, List<String> shared) {
+		StoredBackup backup = contents.backup();
+		HostLoss.Part planned = Objects.requireNonNull(this.plan.restores().get(backup));
+		// a replica can have failed over meanwhile
+		HostLoss.Part part = HostLoss.read(this.command.node(), this.host)
+			.parts()
+			.stream()
+			.filter((one) -> one.subject().equals(planned.subject()))
+			.findFirst()
+			.orElse(planned);
+		this.output.say("Restoring " + backup.describe() + " …");
+		if (contents.isToStart() && part.is("hasHome")) {
+			return this.client.fill(this.repository.open(backup));
+		}
+		List<String> lost = part.data().stream().map((data) -> CliJson.text(data, "source")).toList();
+		Stream<String> living = this.client.objects()
+			.volumes()
+			.stream()
+			.filter((name) -> contents.volumes().contains(name) && !lost.contains(name));
+		return this.client.restore(this.repository.open(backup), this.successor, contents.isToStart(),
+				Stream.concat(shared.stream(), living).distinct().toList());
+	}
+
+	private void start(HostLoss.Part part, RecoveryTable table) {
+		try {
+			RestartCommand.restart(this.command, part.subject().project(), part.services());
+			note(table, part.subject(), Result.STARTED, "");
+		}
+		catch (CommandException ex) {
+			note(table, part.subject(), Result.FAILED, ex.getMessage() + "\nIt has lost no data, only replicas of "
+					+ String.join(", ", part.services()) + ": deploy it again");
+		}
+	}
+
+	/** The cluster has the last word on what is back. */
+	private void noteStillMissing(RecoveryTable table) {
+		List<BackupSubject> restored = this.plan.backups().stream().map(StoredBackup::subject).toList();
+		HostLoss.read(this.command.node(), this.host)
+			.parts()
+			.stream()
+			.filter((part) -> restored.contains(part.subject()) && !part.data().isEmpty()
+					&& !table.hasFailed(part.subject()))
+			.forEach((part) -> note(table, part.subject(), Result.INCOMPLETE,
+					"It still lacks " + HostLoss.Part.describe(part.data()) + ": run 'dockermod backups restore "
+							+ part.subject().project().key() + " --at latest --replace'"));
+	}
+
+	private int finish(RecoveryTable table) {
+		this.plan.missing()
+			.forEach((one) -> note(table, one, Result.NO_BACKUP,
+					"The repository has no complete backup of it. Restore another archive with 'dockermod backups restore', "
+							+ (one.isProject() ? "or give its data up with 'dockermod backups create --forget "
+									+ one.project().asArguments() + "' and deploy it, " : "")
+							+ "or add " + RecoveryPlan.skipOption(one)));
+		this.plan.containers()
+			.forEach((one) -> note(table, one, Result.NOT_STARTED,
+					"It ran outside a project, so no backup has its settings: start it as you did before, or add "
+							+ RecoveryPlan.skipOption(one)
+							+ ". 'dockermod backups' lists its anonymous volumes by their ids"));
+		this.plan.skipped().forEach((one) -> note(table, one, Result.LEFT_OUT, ""));
+		table.print(this.output);
+		this.plan.describe(this.command.environment().clock().instant()).forEach(this.output::say);
+		this.passedOver.values().forEach(this.output::warning);
+		return table.status();
+	}
+
+	private static void note(RecoveryTable table, BackupSubject subject, Result result, String message) {
+		table.put(subject, new Row(Listing.NONE, Listing.NONE, result, message));
+	}
+
+	private void sayWhatIsLeft(int status, boolean hadDomains) {
+		this.output.say((status != ExitStatus.SUCCESS)
+				? "Not everything is back: fix the errors, and repeat the command." : "The projects of " + this.host
+						+ " are back" + (this.plan.skipped().isEmpty() ? "." : ", except for what you have skipped."));
+		this.output.say("This is left to you:");
+		if (hadDomains) {
+			this.output.say("- Point the DNS records of your domains only at "
+					+ String.join(", ", this.client.objects().ingressHosts()) + ".");
+		}
+		this.output.say("- Give another address to the clients that used ports of " + this.host
+				+ ", such as docker contexts and CI.");
+		this.output.say("- If " + this.host
+				+ " made backups, repeat 'dockermod backups setup', so that two servers make them again.");
+	}
+
+}

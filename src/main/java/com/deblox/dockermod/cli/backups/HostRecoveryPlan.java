@@ -1,0 +1,118 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.TextFormat;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * How each part of a lost host comes back.
+ *
+ * @param restores the backups to restore, each with the part that needs it
+ * @param starts the projects that have lost only replicas, and so keep their version
+ * @param missing what has no complete backup
+ * @param containers those that ran outside projects, whose settings no backup has
+ */
+record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss.Part> starts,
+		List<BackupSubject> missing, List<BackupSubject> containers, List<BackupSubject> skipped) {
+
+	static HostRecoveryPlan of(HostLoss loss, List<StoredBackup> all, String at, List<String> skipped, Clock clock) {
+		Map<BackupSubject, HostLoss.Part> wanted = new LinkedHashMap<>();
+		List<HostLoss.Part> starts = new ArrayList<>();
+		List<BackupSubject> containers = new ArrayList<>();
+		for (HostLoss.Part part : loss.parts()) {
+			if (part.is("hasReplicas") && part.data().isEmpty()) {
+				starts.add(part);
+			}
+			else if (part.isProject() && part.is("active")) {
+				wanted.put(part.subject(), part);
+			}
+			else {
+				part.data()
+					.stream()
+					.flatMap((data) -> subjectsOf(data, loss.host()))
+					.forEach((one) -> wanted.put(one, part));
+				part.services()
+					.forEach((name) -> containers.add(new BackupSubject("container", name, "", loss.host())));
+			}
+		}
+		List<BackupSubject> subjects = Stream
+			.of(wanted.keySet().stream(), starts.stream().map(HostLoss.Part::subject), containers.stream())
+			.flatMap(Function.identity())
+			.distinct()
+			.toList();
+		// what a user has fixed by hand is no longer among the subjects
+		List<BackupSubject> unwanted = skipped.stream()
+			.filter((name) -> subjects.stream().anyMatch((one) -> one.isCalled(name))
+					|| all.stream().noneMatch((one) -> one.subject().isCalled(name)))
+			.map((name) -> RecoveryPlan.find(name, subjects))
+			.toList();
+		unwanted.forEach(wanted::remove);
+		starts.removeIf((part) -> unwanted.contains(part.subject()));
+		containers.removeIf((one) -> unwanted.contains(one) || wanted.containsKey(one));
+		HostRecoveryPlan plan = new HostRecoveryPlan(new LinkedHashMap<>(), starts, new ArrayList<>(), containers,
+				unwanted);
+		wanted.forEach((subject, part) -> StoredBackup
+			.choose(all.stream().filter((one) -> one.subject().equals(subject)).toList(), at, clock)
+			.ifPresentOrElse(
+					(backup) -> plan.restores.put(part.ran() ? new BackupContents(backup).asRunning() : backup, part),
+					() -> plan.missing.add(subject)));
+		// an external volume is in the backup of the project that mounts it
+		plan.restores.keySet()
+			.removeAll(plan.restores.keySet().stream().filter((one) -> plan.comesWithOther(one.subject())).toList());
+		plan.missing.removeIf(plan::comesWithOther);
+		return plan;
+	}
+
+	/**
+	 * Outside a running project, each named volume has a backup of its own, and a folder
+	 * is in that of its container.
+	 */
+	private static Stream<BackupSubject> subjectsOf(JsonNode data, String host) {
+		String source = CliJson.text(data, "source");
+		return source.isEmpty() ? Stream.empty() : source.startsWith("/")
+				? CliJson.texts(data, "services").stream().map((name) -> new BackupSubject("container", name, "", host))
+				: Stream.of(new BackupSubject("volume", source, "", host));
+	}
+
+	private boolean comesWithOther(BackupSubject subject) {
+		return subject.kind().equals("volume") && this.restores.keySet()
+			.stream()
+			.anyMatch((other) -> !other.subject().equals(subject)
+					&& new BackupContents(other).volumes().contains(subject.name()));
+	}
+
+	/** Returns the backups in the order of their restores. */
+	List<StoredBackup> backups() {
+		List<StoredBackup> backups = new ArrayList<>(this.restores.keySet());
+		RecoveryPlan.sort(backups);
+		return backups;
+	}
+
+	/** Says how old each backup is, and which deploy it takes back. */
+	List<String> describe(Instant now) {
+		return this.restores.entrySet().stream().map((one) -> {
+			StoredBackup backup = one.getKey();
+			Instant deployed = TextFormat.instant(one.getValue().json().path("deployed"));
+			return "The backup of " + backup.subject().fullName() + " is "
+					+ TextFormat.duration(Duration.between(backup.time(), now))
+					+ " old, and lacks what was written since."
+					+ ((backup.starts() && deployed != null && deployed.isAfter(backup.time()))
+							? " The project returns to the version of that time, so repeat its deploy of "
+									+ deployed.truncatedTo(ChronoUnit.SECONDS) + " afterwards."
+							: "");
+		}).toList();
+	}
+
+}

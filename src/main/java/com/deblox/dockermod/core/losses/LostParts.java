@@ -1,0 +1,296 @@
+package com.deblox.dockermod.core.losses;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
+import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link LostPart}s of all hosts. Reads need no network, and changes block.
+ * Thread-safe.
+ */
+public final class LostParts {
+
+	/**
+	 * A record of a returned host stays this long, so that it overrules the older one of
+	 * an absent node.
+	 */
+	private static final Duration KEPT = Duration.ofDays(90);
+
+	private final DurableMap<LostPart> map;
+
+	private final Nodes nodes;
+
+	private final ContainerIndex containers;
+
+	private final ResourceIndex resources;
+
+	private final Clock clock;
+
+	/** The part of each container, by its short id. */
+	private final Map<String, LostPart> byId = new ConcurrentHashMap<>();
+
+	public LostParts(DurableMap<LostPart> map, Nodes nodes, ContainerIndex containers, ResourceIndex resources,
+			Clock clock) {
+		this.map = map;
+		this.nodes = nodes;
+		this.containers = containers;
+		this.resources = resources;
+		this.clock = clock;
+		map.expire((part) -> part.state() == LostPart.State.RETURNED && part.setAside().isEmpty()
+				&& part.changed() < clock.millis() - KEPT.toMillis());
+		map.copy().addListener((key, before, now) -> {
+			if (now != null && now.state() != LostPart.State.RETURNED) {
+				now.containers().forEach((one) -> this.byId.put(shortId(one.id()), now));
+			}
+			this.byId.values().removeIf((part) -> part.equals(before));
+		});
+		containers.addSuperseded(this::isSuperseded);
+		resources.setReplaced((project, host) -> open().anyMatch((part) -> part.state() == LostPart.State.REPLACED
+				&& part.project().key().equals(project) && host.equals(hostOf(part))));
+	}
+
+	private static String shortId(String id) {
+		return DockerFormat.isId(id) ? id.substring(0, DockerFormat.SHORT_ID) : id;
+	}
+
+	/** The listener runs after each change, and must not block. */
+	public void addListener(Runnable listener) {
+		this.map.copy().addListener((key, before, now) -> listener.run());
+	}
+
+	public Stream<LostPart> all() {
+		return this.map.copy().all().values().stream();
+	}
+
+	/** Returns the parts whose hosts are gone, or have just returned. */
+	public Stream<LostPart> open() {
+		return all().filter((part) -> part.state() != LostPart.State.RETURNED);
+	}
+
+	/** Returns the parts whose hosts are gone. */
+	public Stream<LostPart> absent() {
+		return open().filter((part) -> hostOf(part) == null);
+	}
+
+	/**
+	 * Returns the parts in which a project misses data, unless this home has started it
+	 * separately.
+	 */
+	public Stream<LostPart> missedBy(ProjectName project, NodeName home) {
+		return absent().filter((part) -> part.project().equals(project) && !part.otherHomes().contains(home.value())
+				&& !part.missing().isEmpty());
+	}
+
+	/**
+	 * Returns the node that has the daemon of a part, or {@code null} while that is gone.
+	 */
+	public @Nullable NodeName hostOf(LostPart part) {
+		return this.nodes.allKnown()
+			.stream()
+			.filter((node) -> node.engine() != null && node.engine().id().equals(part.daemon()))
+			.map(Node::name)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * A successor counts before a record has it, because the host can return during a
+	 * restore.
+	 */
+	private boolean isSuperseded(@Nullable NodeName node, String id) {
+		LostPart part = this.byId.isEmpty() ? null : this.byId.get(shortId(id));
+		return part != null && (node == null || node.value().equals(part.node()) || node.equals(hostOf(part)))
+				&& part.containers()
+					.stream()
+					.anyMatch((one) -> one.id().startsWith(id)
+							&& (one.replaced() || (!part.name().isEmpty() && hasSuccessor(part, one))));
+	}
+
+	/**
+	 * Whether another host has started a container with this name, or a new replica of
+	 * this service.
+	 */
+	public boolean hasSuccessor(LostPart part, LostPart.Container old) {
+		NodeName host = hostOf(part);
+		return (part.name().isEmpty() ? this.containers.byName(old.name())
+				: this.containers.byProject(part.project().key()))
+			.stream()
+			.filter((other) -> other.projectName().equals(part.project()) && !other.node().equals(host)
+					&& !other.id().equals(old.id()) && !part.otherHomes().contains(other.home().value())
+					&& !other.state().equals("created") && !other.has(ReplicaTrait.ONE_OFF))
+			.anyMatch((other) -> {
+				String name = TemporaryName.lasting(other.name());
+				boolean isFurther = old.service().equals(other.labels().get(Labels.SERVICE))
+						&& part.containers().stream().noneMatch((one) -> one.name().equals(name));
+				return !part.survivors().contains(name) && (name.equals(old.name()) || isFurther);
+			});
+	}
+
+	/** Whether another host has a volume of this name. */
+	public boolean hasSuccessor(LostPart part, LostPart.Data data) {
+		NodeName host = hostOf(part);
+		return this.resources.nodes(ResourceEntry.Kind.VOLUME, data.source())
+			.stream()
+			.anyMatch((node) -> !node.equals(host) && !part.otherHomes().contains(node.value()));
+	}
+
+	/** Whether the project no longer uses this data of the host. */
+	public boolean isReplaced(LostPart part, LostPart.Data data) {
+		boolean hasGoneOn = part.state() == LostPart.State.REPLACED;
+		boolean hasNewUsers = part.containers()
+			.stream()
+			.anyMatch((one) -> one.replaced() && data.services().contains(one.service()));
+		if (!data.isNamedVolume()) {
+			return hasNewUsers || (hasGoneOn && !data.missing());
+		}
+		if (hasSuccessor(part, data)) {
+			return hasNewUsers || !data.missing();
+		}
+		// an external volume can have further users
+		return hasGoneOn && !data.missing()
+				&& volumeOf(part, data).anyMatch((volume) -> volume.project().equals(part.project().key()));
+	}
+
+	private Stream<ResourceEntry> volumeOf(LostPart part, LostPart.Data data) {
+		return Stream.ofNullable(hostOf(part))
+			.flatMap((host) -> Stream.ofNullable(this.resources.volume(data.source(), host)));
+	}
+
+	/**
+	 * Whether the index shows replaced containers or volumes on a host that has returned.
+	 */
+	public boolean competes(LostPart part) {
+		NodeName host = hostOf(part);
+		return host != null && !part.name().isEmpty()
+				&& (part.containers()
+					.stream()
+					.anyMatch((one) -> one.replaced() && this.containers.on(host, one.id()) != null)
+						|| part.data()
+							.stream()
+							.anyMatch((one) -> volumeOf(part, one).findAny().isPresent() && isReplaced(part, one)
+									&& !part.setAside().contains(one.source())));
+	}
+
+	/**
+	 * Refuses a change that could take the replaced containers or volumes for the current
+	 * ones.
+	 */
+	public void checkRetired(ProjectName project) {
+		open().filter((part) -> part.project().equals(project) && competes(part)).findFirst().ifPresent((part) -> {
+			throw new EngineException(ErrorCode.CONFLICT, null, hostOf(part)
+					+ " has returned, and still has containers or volumes of " + project.name()
+					+ " that were replaced: try again in a minute. If this lasts, upgrade that node, or read its log");
+		});
+	}
+
+	/** Says which data is missing, and what a user can do. */
+	public static String explain(LostPart part) {
+		return "The project " + part.name() + " has lost "
+				+ part.missing().stream().map(LostPart.Data::describe).collect(Collectors.joining(", ")) + " with "
+				+ part.node() + ". An administrator can restore that data with 'dockermod nodes recover " + part.node()
+				+ "' or 'dockermod backups restore', or give it up with 'dockermod backups create --forget "
+				+ part.project().asArguments() + "'";
+	}
+
+	/**
+	 * Records a part, unless the host has yet to retire what was replaced after its last
+	 * loss.
+	 */
+	public synchronized void add(LostPart part) {
+		LostPart before = this.map.copy().get(part.key());
+		if (before == null) {
+			this.map.put(part.at(this.clock.millis()));
+		}
+		else if (!before.state().equals(LostPart.State.REPLACED) || !competes(before)) {
+			decide(before, part.withSetAside(before.setAside()));
+		}
+	}
+
+	/**
+	 * Notes the data that a restore has brought back.
+	 * @param project the project of the archive, or {@code null}
+	 * @param hasStarted whether the restore has also started it
+	 */
+	public synchronized void restored(@Nullable ProjectName project, NodeName home, boolean hasStarted,
+			Predicate<LostPart.Data> isRestored) {
+		for (LostPart part : absent().filter((one) -> !one.otherHomes().contains(home.value())).toList()) {
+			boolean isOwn = part.project().equals(project);
+			// projects can share named volumes and folders
+			LostPart next = part.notMissing((data) -> (isOwn || !data.source().isEmpty()) && isRestored.test(data));
+			boolean goesOn = isOwn && (hasStarted || (!next.equals(part) && next.missing().isEmpty()));
+			decide(part, goesOn ? next.goneOn((one) -> !next.lacksDataOf(one)) : next);
+		}
+	}
+
+	/** Notes a successful deploy, which has replaced or dropped some services. */
+	public synchronized void deployed(ProjectName project, NodeName home, Predicate<String> isReplaced) {
+		absent().filter((part) -> part.project().equals(project) && !part.otherHomes().contains(home.value()))
+			.toList()
+			.forEach((part) -> {
+				LostPart next = part.replacing((one) -> isReplaced.test(one.service()) && !part.lacksDataOf(one));
+				decide(part, next.containers().stream().allMatch(LostPart.Container::replaced)
+						? next.in(LostPart.State.REPLACED) : next);
+			});
+	}
+
+	/**
+	 * Stops missing the data of a project, and returns whether that has changed anything.
+	 * It deletes nothing.
+	 */
+	public synchronized boolean giveUp(ProjectName project) {
+		boolean hasChanged = false;
+		for (LostPart part : all().filter((one) -> one.project().equals(project)).toList()) {
+			if (part.state() == LostPart.State.RETURNED) {
+				hasChanged |= decide(part, part.withSetAside(List.of()));
+			}
+			else if (hostOf(part) == null) {
+				LostPart next = part.notMissing((data) -> true);
+				hasChanged |= decide(part,
+						(part.state() == LostPart.State.AWAITED) ? next.in(LostPart.State.GIVEN_UP) : next);
+			}
+		}
+		return hasChanged;
+	}
+
+	private boolean decide(LostPart before, LostPart next) {
+		if (!next.equals(before)) {
+			this.map.put(next.at(Math.max(this.clock.millis(), before.changed() + 2)));
+		}
+		return !next.equals(before);
+	}
+
+	/**
+	 * Stores what a node has seen. It adds only a millisecond, so that a restore or a
+	 * deploy at the same moment wins.
+	 * @return the part as it is now
+	 */
+	public synchronized LostPart observe(LostPart before, LostPart next) {
+		if (!next.equals(before) && before.equals(this.map.copy().get(before.key()))) {
+			this.map.put(next.at(before.changed() + 1));
+		}
+		return Objects.requireNonNullElse(this.map.copy().get(before.key()), before);
+	}
+
+}

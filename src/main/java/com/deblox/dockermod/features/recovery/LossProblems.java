@@ -1,0 +1,98 @@
+package com.deblox.dockermod.features.recovery;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.core.losses.LostParts;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the data that is on a lost host, was lost with one, or has returned with it.
+ */
+record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, LastBackups backups,
+		Clock clock) implements ProblemSource {
+
+	private static final int MOST_NAMED = 10;
+
+	@Override
+	public String explainLoss(NodeName node) {
+		List<LostPart> all = this.watch.partsOf(node);
+		List<LostPart> withData = all.stream().filter((part) -> !part.data().isEmpty()).toList();
+		String names = withData.stream()
+			.limit(MOST_NAMED)
+			.map((part) -> part.name().isEmpty() ? "volumes or folders outside projects"
+					: part.project().key() + " (" + describeBackup(part) + ")")
+			.distinct()
+			.collect(Collectors.joining(", ")) + ((withData.size() > MOST_NAMED) ? ", and more" : "");
+		return all.isEmpty() ? "" : (withData.isEmpty() ? "it has no data of projects" : "it has the data of " + names)
+				+ ". If the host is dead, run 'dockermod nodes recover " + node + "'";
+	}
+
+	/** Returns the time of the last complete backup. */
+	@Nullable String backupOf(LostPart part) {
+		LastBackups.Last last = part.name().isEmpty() ? null
+				: this.backups.of(new ProjectId(part.name(), part.owner(), part.node()));
+		return (last != null) ? last.completed() : null;
+	}
+
+	private String describeBackup(LostPart part) {
+		String time = backupOf(part);
+		if (time == null) {
+			return "no backup";
+		}
+		Duration age = Duration.between(Instant.parse(time), this.clock.instant()).abs();
+		return "last backup " + ((age.toHours() < 2) ? age.toMinutes() + " min"
+				: (age.toDays() < 2) ? age.toHours() + " h" : age.toDays() + " days") + " ago";
+	}
+
+	@Override
+	public List<Problem> problems() {
+		return Stream
+			.concat(this.parts.absent()
+				.filter((part) -> !part.name().isEmpty() && !part.missing().isEmpty())
+				.map((part) -> describe(Problem.Kind.DATA_LOST, part, new NodeName(part.node()),
+						LostParts.explain(part) + " (" + describeBackup(part) + ")")),
+					this.parts.all().flatMap(this::ofReturned))
+			.toList();
+	}
+
+	private Stream<Problem> ofReturned(LostPart part) {
+		NodeName host = this.parts.hostOf(part);
+		if (host == null) {
+			return Stream.empty();
+		}
+		if (part.state() != LostPart.State.RETURNED && this.parts.competes(part)) {
+			return Stream.of(describe(Problem.Kind.DATA_SET_ASIDE, part, host,
+					host + " has yet to retire what was replaced. If this lasts, upgrade that node, or read its log"));
+		}
+		List<String> places = part.setAside()
+			.stream()
+			.filter((source) -> source.startsWith("/") || this.resources.volume(source, host) != null)
+			.map((source) -> source.startsWith("/") ? source + " on " + host : "the volume " + host + "/" + source)
+			.toList();
+		String end = part.setAside().stream().anyMatch((source) -> source.startsWith("/"))
+				? ", and run 'dockermod backups create --forget " + part.project().asArguments() + "'"
+				: " with 'docker volume rm'";
+		return places.isEmpty() ? Stream.empty()
+				: Stream.of(describe(Problem.Kind.DATA_SET_ASIDE, part, host,
+						"what was written there after the last backup is only in " + String.join(", ", places)
+								+ ": copy what you need, then remove that data" + end));
+	}
+
+	private static Problem describe(Problem.Kind kind, LostPart part, NodeName host, String reason) {
+		return Problem.of(kind, host, part.name().isEmpty() ? "a volume outside projects" : part.name(), part.owner(),
+				Instant.ofEpochMilli(part.lost()), reason, "");
+	}
+
+}

@@ -1,0 +1,176 @@
+package com.deblox.dockermod.features.recovery;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.FakeEngine;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.problems.Problem;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+class LossWatchTests {
+
+	private static final ProjectName SHOP = LossScene.SHOP;
+
+	private static final NodeName A = LossScene.A;
+
+	private final LossScene scene = new LossScene();
+
+	@Test
+	void lostHostNamesItsProjectsAndTheAgeOfTheirBackups() {
+		this.scene.see("c", NodeState.LOST);
+		this.scene.watch.run();
+		assertThat(this.scene.problems.explainLoss(LossScene.C)).contains("shop (no backup)",
+				"dockermod nodes recover c");
+		LastBackups.Last last = mock();
+		given(last.completed()).willReturn("2026-01-01T03:00:00Z");
+		given(this.scene.backups.of(any())).willReturn(last);
+		assertThat(this.scene.problems.explainLoss(LossScene.C)).contains("shop (last backup 9 h ago)");
+		this.scene.bringBack();
+		assertThat(this.scene.watch.run()).isTrue();
+		assertThat(this.scene.parts.all()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void hostThatGoesWithoutThisNodesUnregisterIsRecordedWithOnlyItsOwnData(boolean isNewInstallation) {
+		this.scene.see("c", NodeState.LOST);
+		this.scene.watch.run();
+		given(this.scene.nodes.hasJoined(LossScene.C)).willReturn(isNewInstallation);
+		if (isNewInstallation) {
+			this.scene.resources.removeVolume("shop_data", LossScene.C);
+			this.scene.watch.run();
+		}
+		this.scene.forget();
+		this.scene.watch.run();
+		assertThat(this.scene.part().missing()).containsExactly(new LostPart.Data("shop_data", List.of("db"), true));
+		assertThat(this.scene.problems.problems()).extracting(Problem::kind).containsExactly(Problem.Kind.DATA_LOST);
+	}
+
+	@Test
+	void emptyVolumeNeitherEndsTheLossNorRetiresTheDatabase() {
+		this.scene.unregister();
+		this.scene.volume("a");
+		this.scene.watch.run();
+		assertThat(this.scene.parts.missedBy(SHOP, A)).hasSize(1);
+		this.scene.bringBack();
+		assertThat(this.scene.superseded()).isEmpty();
+		assertThat(this.scene.parts.competes(this.scene.part())).isFalse();
+		assertThat(this.scene.problems.problems()).isEmpty();
+	}
+
+	@Test
+	void newReplicaReplacesOnlyItsServiceAndAlsoAfterItsRemoval() {
+		this.scene.unregister();
+		this.scene.replica("web-1", "b", "a");
+		assertThat(this.scene.superseded()).as("a survivor that has moved").isEmpty();
+		this.scene.replica("web-3", "a", "a");
+		this.scene.watch.run();
+		this.scene.containers.remove(LossScene.id("web-3", "a"));
+		this.scene.bringBack();
+		assertThat(this.scene.superseded()).containsExactly("web-2");
+	}
+
+	@Test
+	void restoreThatIsRolledBackReplacesNothing() {
+		this.scene.unregister();
+		given(this.scene.holds.isChanging("", "shop")).willReturn(true);
+		this.scene.replica("db-1", "a", "a");
+		this.scene.watch.run();
+		assertThat(this.scene.superseded()).containsExactly("db-1");
+		this.scene.containers.remove(LossScene.id("db-1", "a"));
+		assertThat(this.scene.superseded()).isEmpty();
+	}
+
+	@Test
+	void hostThatReturnsAfterARestoreIsNoHomeAndHoldsChangesUpUntilItHasRetiredItsPart() {
+		this.scene.unregister();
+		this.scene.volume("a");
+		this.scene.parts.restored(SHOP, A, true, (data) -> true);
+		assertThat(this.scene.problems.problems()).isEmpty();
+		this.scene.bringBack();
+		assertThat(this.scene.superseded()).containsExactly("db-1", "web-2");
+		assertThat(this.scene.directory.homesOf(SHOP)).containsExactly(A);
+		assertThatThrownBy(() -> this.scene.parts.checkRetired(SHOP)).hasMessageContaining("c has returned");
+		this.scene.unregister();
+		assertThat(this.scene.parts.missedBy(SHOP, A)).as("after a second loss").isEmpty();
+	}
+
+	@Test
+	void restoreWithoutTheDataLeavesItMissingAndItsDatabaseInUse() {
+		this.scene.unregister();
+		this.scene.parts.restored(SHOP, A, true, (data) -> false);
+		assertThat(this.scene.parts.missedBy(SHOP, A)).hasSize(1);
+		assertThat(this.scene.superseded()).containsExactly("web-2");
+	}
+
+	@Test
+	void separateProjectOfTheSameNameNeitherMissesNorReplacesAnything() {
+		this.scene.replica("db-1", "b", "b");
+		assertThat(duplicates()).isEmpty();
+		this.scene.unregister();
+		this.scene.parts.deployed(SHOP, new NodeName("b"), (service) -> true);
+		assertThat(this.scene.parts.missedBy(SHOP, new NodeName("b"))).isEmpty();
+		assertThat(this.scene.superseded()).isEmpty();
+	}
+
+	@Test
+	void replicaThatRunsTwiceIsAProblemWhileBothHostsAreUp() {
+		this.scene.replica("db-1", "b", "c");
+		assertThat(duplicates()).singleElement()
+			.extracting(Problem::reason)
+			.asString()
+			.startsWith("shop-db-1 runs on b and c");
+		this.scene.see("c", NodeState.LOST);
+		assertThat(duplicates()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "shop,db,renamed,true", "shop,job,shop_data,true", "other,job,shop_data,true",
+			"shop,web,shop_cache,false" })
+	void createIsRefusedIfItNeedsLostDataUntilThatIsGivenUp(String project, String service, String volume,
+			boolean isRefused) {
+		this.scene.unregister();
+		LostDataGuard guard = new LostDataGuard(this.scene.parts, this.scene.holds, mock(), A);
+		FakeEngine daemon = new FakeEngine("a");
+		daemon.answers(201, "{}");
+		EngineRequest create = EngineRequest
+			.of("POST", DockerPath.of("containers", "create"), RequestContext.ofNode(),
+					Deadline.in(Duration.ofSeconds(30)))
+			.withBody(JsonMapper.shared()
+				.writeValueAsBytes(Map.of("Labels", Map.of(Labels.PROJECT, project, Labels.SERVICE, service),
+						"HostConfig", Map.of("Binds", List.of(volume + ":/d")))));
+		if (isRefused) {
+			assertThatThrownBy(() -> guard.execute(create, daemon))
+				.hasMessageContaining("has lost the volume shop_data with c");
+			guard.forget(SHOP);
+		}
+		assertThat(guard.execute(create, daemon).status()).isEqualTo(201);
+	}
+
+	private List<Problem> duplicates() {
+		return new DuplicateReplicas(this.scene.index, this.scene.resources, this.scene.nodes, this.scene.holds)
+			.problems();
+	}
+
+}
