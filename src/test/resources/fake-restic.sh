@@ -16,6 +16,10 @@ new_id() {
   od -An -N32 -tx1 /dev/urandom | tr -d ' \n'
 }
 
+if [ "$verb" = version ]; then
+  echo "restic ${VERSION:-0.14.0} compiled with go1.19.8 on linux/amd64"
+  exit
+fi
 [ ! -e "$HOME/fails-$verb" ] || fail 'the storage refuses'
 [ ! -e "$HOME/needs-agent" ] || [ -n "${SSH_AUTH_SOCK-}" ] || fail 'Permission denied (publickey)'
 [ ! -e "$HOME/append-only" ] || [ "$verb" != forget ] || fail '403 Forbidden'
@@ -44,7 +48,7 @@ case $verb in
     }' {} + | paste -sd, -)]"
     ;;
   dump) cat "$2/data" ;;
-  forget) [ "$1" = --tag ] || rm -r "$1" ;;
+  forget) [ "$1" = --tag ] || rm -r "$@" ;;
   init | cat | list | prune | check) ;;
   *) fail "unknown command $verb" ;;
 esac

@@ -97,10 +97,9 @@ final class Subcommands {
 			Subcommand.renamed("backups create", "backup", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
 			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT,
 					Trait.CHANGE),
-			Subcommand.member("backups disable", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("backups disable", Trait.CHANGE),
 			Subcommand.member("backups run", Trait.REPOSITORY, Trait.CHANGE),
-			Subcommand.member("backups secret", Trait.REPOSITORY),
-			Subcommand.member("backups setup", Trait.HOST_ONLY, Trait.CHANGE));
+			Subcommand.member("backups secret", Trait.REPOSITORY), Subcommand.member("backups setup", Trait.CHANGE));
 
 	private static final List<Subcommand> DOMAINS = List.of(
 			Subcommand.of("domains", "List the domains, with their replicas and certificates", DomainsCommand::new,

@@ -24,11 +24,11 @@ class SubcommandsTests {
 			authority:
 			backup: change unless --dry-run --verify
 			backups create: change unless --dry-run --verify
-			backups disable: host-only, change unless --dry-run
+			backups disable: change unless --dry-run
 			backups restore: change unless --dry-run
 			backups run: repository, change unless --dry-run
 			backups secret: repository
-			backups setup: host-only, change unless --dry-run
+			backups setup: change unless --dry-run
 			backups verify:
 			backups: repository, ls
 			certificates add: change unless --dry-run

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,8 +69,12 @@ final class BackupSeries {
 		JsonNode list = list();
 		List<BackupSubject> subjects = BackupSubject.allOf(CliJson.printableCopy(list.path("subjects")));
 		List<String> errors = CliJson.texts(list, "errors");
-		if (dryRun) {
-			subjects.stream().filter(this::isDue).forEachOrdered((one) -> save(one, true));
+		if (dryRun || !this.destination.waits()) {
+			subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
+			subjects.stream()
+				.sorted(Comparator.comparing((one) -> !dryRun && !one.owner().isEmpty()))
+				.filter((one) -> isDue(one) && this.destination.takes(one, this::list))
+				.forEachOrdered((one) -> save(one, dryRun));
 		}
 		else {
 			saveAll(subjects, errors, clock);
@@ -180,6 +185,16 @@ final class BackupSeries {
 
 		/** Fails if it takes no further archive, which ends the series. */
 		default void checkOpen() {
+		}
+
+		/** Whether the series returns to the projects that are busy. */
+		default boolean waits() {
+			return true;
+		}
+
+		/** Whether a series that does not wait saves a subject now. */
+		default boolean takes(BackupSubject subject, Supplier<JsonNode> list) {
+			return true;
 		}
 
 		/** Finds a complete backup that makes a new one needless. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,26 +60,26 @@ public record BackupServers(Invocation command, @Nullable Path directory) {
 	 */
 	public int runOnOne(List<String> arguments) {
 		List<NodeAddress> silent = new ArrayList<>();
-		ServerCommand server = new ClusterServers(this.command).living(silent::add)
-			.filter(this::isSetUp)
+		return new ClusterServers(this.command).living(silent::add)
+			.flatMapToInt((server) -> server.runIfExists(file(), arguments).stream())
 			.findFirst()
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
 					"No server that this command reaches has a repository for backups"
 							+ (silent.isEmpty() ? "" : " (no answer from " + join(silent) + ")")
 							+ ": run 'dockermod backups setup REPOSITORY', with --password-file if the repository exists, "
 							+ "or name another server with --node ssh://USER@HOST"));
-		return runOn(server, arguments);
 	}
 
-	/** Runs a command on each server that has a repository, or else on the first one. */
-	int runOnEach(List<String> arguments) {
+	/**
+	 * Runs a command on each server that has a repository.
+	 * @param withoutAny runs if there is none
+	 */
+	int runOnEach(List<String> arguments, IntSupplier withoutAny) {
 		List<NodeAddress> silent = new ArrayList<>();
-		List<ServerCommand> living = new ClusterServers(this.command).living(silent::add).toList();
-		List<ServerCommand> chosen = living.stream().filter(this::isSetUp).toList();
-		int status = ExitStatus.SUCCESS;
-		for (ServerCommand server : chosen.isEmpty() ? living.subList(0, 1) : chosen) {
-			status = Math.max(status, runOn(server, withDirectory(arguments)));
-		}
+		int status = new ClusterServers(this.command).living(silent::add)
+			.flatMapToInt((server) -> server.runIfExists(file(), withDirectory(arguments)).stream())
+			.max()
+			.orElseGet(withoutAny);
 		if (!silent.isEmpty()) {
 			throw new CommandException(ExitStatus.PARTIAL,
 					"There is no answer from " + join(silent) + ": if such a server comes back, repeat the command");
@@ -86,18 +87,11 @@ public record BackupServers(Invocation command, @Nullable Path directory) {
 		return status;
 	}
 
-	private int runOn(ServerCommand server, List<String> arguments) {
-		this.command.err().printNow("Server: " + server);
-		return server.run(arguments);
-	}
-
 	List<String> withDirectory(List<String> arguments) {
-		return Stream.concat(arguments.stream(), Stream.ofNullable(this.directory).map((one) -> "--directory=" + one))
+		return Stream
+			.concat(arguments.stream(),
+					Stream.ofNullable(this.directory).map((one) -> "--directory=" + ServerCommand.pathOf(one)))
 			.toList();
-	}
-
-	boolean isSetUp(ServerCommand server) {
-		return server.has(file());
 	}
 
 	Path folder() {

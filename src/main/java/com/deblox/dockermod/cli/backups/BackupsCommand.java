@@ -1,16 +1,14 @@
 package com.deblox.dockermod.cli.backups;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.host.NodeService;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -30,14 +28,12 @@ import picocli.CommandLine.ScopeType;
 		exitCodeList = { "0:success", "1:the command failed, and nothing was saved", "2:wrong usage",
 				"3:no node answered", "4:some backups or tries have failed" },
 		footer = { "",
-				"On a host without a setup, RESTIC_REPOSITORY and RESTIC_PASSWORD name the repository. 'dockermod backups restore NAME --at TIME' restores one backup, and 'dockermod cluster restore' all of them." })
+				"Over ssh, a server runs the commands that open the repository. On a machine without a setup, RESTIC_REPOSITORY and RESTIC_PASSWORD name the repository. 'dockermod backups restore NAME --at TIME' restores one backup, and 'dockermod cluster restore' all of them." })
 public final class BackupsCommand implements Callable<Integer> {
 
 	public static final String REPOSITORY_HELP = "A repository of restic, such as sftp:backup@storage:/srv/restic or s3:s3.amazonaws.com/bucket";
 
 	public static final String PASSWORD_HELP = "The file with the password of the repository (default: RESTIC_PASSWORD, else the one that this host has)";
-
-	private static final String TIMER = "dockermod-nightly.timer";
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -52,20 +48,29 @@ public final class BackupsCommand implements Callable<Integer> {
 
 	@Option(names = "--directory", paramLabel = "FOLDER", scope = ScopeType.INHERIT,
 			description = "The folder in which this host's node starts (default: /etc/dockermod)")
-	private Path directory = Path.of(NightlySettings.FOLDER);
+	private @Nullable Path directory;
 
 	@Override
 	public Integer call() {
 		Listing listing = this.output.listing(false, "ID",
-				List.of("Kind", "Name", "Node", "Time", "Result", "Try", "Size", "ID"));
+				List.of("Kind", "Name", "Node", "Time", "Result", "Try", "Size", "ID", "Run"));
 		repository(settings()).backups()
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
 			.forEach((one) -> listing.row(one.subject().kind(), one.subject().fullName(),
 					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"),
-					one.tried().isEmpty() ? Listing.NONE : one.tried(), TextFormat.memory(one.size()), one.shortId()));
+					one.tried().isEmpty() ? Listing.NONE : one.tried(), TextFormat.memory(one.size()), one.shortId(),
+					one.isHourly() ? "hourly" : "nightly"));
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;
+	}
+
+	private BackupServers servers() {
+		return new BackupServers(this.parent, this.directory);
+	}
+
+	private Path folder() {
+		return servers().folder();
 	}
 
 	private Repository repository(NightlySettings settings) {
@@ -73,110 +78,67 @@ public final class BackupsCommand implements Callable<Integer> {
 	}
 
 	private NightlySettings settings() {
-		return NightlySettings.of(this.directory, this.parent.environment()).withPassword(this.parent.environment());
+		return NightlySettings.of(folder(), this.parent.environment()).withPassword(this.parent.environment());
 	}
 
 	@Command(
-			description = "Lets this host back up the cluster each night at 03:00. It creates the repository and prints its password, or opens an existing one. Repeat it to change an option, as with --try=false: the others stay.")
+			description = "Lets this host, or over ssh two servers, back up the cluster each night. It creates the repository and prints its password, or opens an existing one. Repeat it to change an option, as with --try=false: the others stay.")
 	int setup(@Parameters(paramLabel = "REPOSITORY", description = REPOSITORY_HELP) String location,
 			@Option(names = "--password-file", paramLabel = "FILE",
 					description = PASSWORD_HELP) @Nullable Path passwordFile,
+			@Option(names = "--hourly",
+					description = "Also save each project that needs no stop each hour, and keep these backups for a day") @Nullable Boolean hourly,
+			@Option(names = "--time", paramLabel = "HH:MM",
+					description = "The time of the nightly backup, in the time zone of the host (default: 03:00)") @Nullable String time,
 			@Mixin NightlyOptions options) {
-		NightlyClient client = new NightlyClient(this.parent::node);
-		String cluster = client.clusterId();
-		DryRun.checkCreatable(this.directory);
-		NightlySettings settings = options
-			.addTo(NightlySettings.at(location, passwordFile, this.directory, this.parent.environment()));
-		if (options.dryRun) {
-			return say("This host would back up the cluster to " + settings + " each night, with the settings in "
-					+ settings.file() + ".");
+		UnaryOperator<NightlySettings> change = (before) -> options
+			.addTo(before.with(NightlySettings.HOURLY, (hourly != null) ? hourly : before.has(NightlySettings.HOURLY))
+				.with(NightlySettings.TIME, time));
+		if (servers().haveTheSetup()) {
+			return new ServersSetup(servers(), location, change).run(passwordFile, options.dryRun);
 		}
-		settings = create(settings);
-		Repository repository = repository(settings);
-		repository.checkBelongsTo(cluster, repository.snapshots());
-		checkUnattended(settings);
-		settings.write();
-		client.expect(true);
-		settings.localFolder()
-			.ifPresent((folder) -> this.parent.err()
-				.printNow(
-						"Warning: " + folder + " is lost with this host, unless it is mounted from another machine."));
-		if (settings.has(NightlySettings.LIVE)) {
-			say("Containers keep running, so give each database its backup label.");
-		}
-		else {
-			new NightlyStops(client, new BackupOutput(this.parent.out(), this.parent.err())).print();
-		}
-		return say(new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, true)
-				? "This host backs up the cluster each night at 03:00. To make the first backup now, run 'dockermod backups run'."
-				: "This host has no timer of the package, so let cron run 'dockermod backups run --unless-done' each night.");
-	}
-
-	private void checkUnattended(NightlySettings settings) {
-		try {
-			repository(settings).unattended().run("cat", "config", "--no-lock", "--no-cache");
-		}
-		catch (CommandException ex) {
-			// the next attempt needs the new password, but an earlier setup must stay
-			if (Files.notExists(settings.file())) {
-				settings.write();
-			}
-			throw new CommandException(ExitStatus.FAILED, "The nightly backup could not open " + settings
-					+ ", because it has no terminal, no SSH agent, and only the variables in " + settings.file()
-					+ ": give this user an SSH key without a passphrase, or add the missing variable to that file, and repeat the setup.\n"
-					+ ex.getMessage(), ex);
-		}
-	}
-
-	/** Creates the repository unless it exists, and returns the settings that open it. */
-	private NightlySettings create(NightlySettings given) {
-		NightlySettings settings = given.hasPassword() ? given
-				: given.with(NightlySettings.PASSWORD, UUID.randomUUID());
-		try {
-			repository(settings).run("init");
-		}
-		catch (CommandException notCreated) {
-			// older versions of restic have one exit status for all failures
-			if (!given.hasPassword() && this.parent.environment().terminal()) {
-				say("No new repository was created. " + notCreated.getMessage());
-			}
-			try {
-				NightlySettings existing = given.withPassword(this.parent.environment());
-				repository(existing).run("cat", "config", "--no-lock");
-				return existing;
-			}
-			catch (CommandException notOpened) {
-				throw new CommandException(ExitStatus.FAILED, "The repository cannot be created. "
-						+ notCreated.getMessage() + "\nNor can an existing one be opened. " + notOpened.getMessage(),
-						notOpened);
-			}
-		}
-		say("Created the repository " + settings
-				+ ". Keep its address and its password outside the cluster: nobody can restore without them.");
-		say(given.hasPassword() ? "Its password is the one that this host was given."
-				: "Password: " + settings.variables().get(NightlySettings.PASSWORD));
-		return settings;
+		DryRun.checkCreatable(folder());
+		new HostSetup(this.parent).run(
+				change.apply(NightlySettings.at(location, passwordFile, folder(), this.parent.environment())),
+				options.dryRun);
+		return ExitStatus.SUCCESS;
 	}
 
 	@Command(
 			description = "Saves each project and the cluster now, and removes old backups. It goes on after a failure. Its options override those of the setup.")
 	int run(@Mixin NightlyOptions options, @Option(names = "--unless-done",
-			description = "Skip what another run, as on a second host, has saved within the last 30 minutes") boolean unlessDone) {
+			description = "Skip what another run, as on a second host, has saved within the last 30 minutes, or 5 with --hourly") boolean unlessDone,
+			@Option(names = "--hourly",
+					description = "Make an hourly backup: stop no container, and skip the trials and the removal of old backups") boolean hourly) {
+		if (hourly && (Boolean.TRUE.equals(options.tries) || options.weeks != null)) {
+			throw new CommandException(ExitStatus.USAGE,
+					"An hourly backup has no trial, and removes nothing: leave out --try and --keep-weeks");
+		}
 		NightlyRun night = new NightlyRun(new NightlyClient(this.parent::node), options.addTo(settings()),
-				this.parent.environment(), new BackupOutput(this.parent.out(), this.parent.err()));
+				this.parent.environment(), new BackupOutput(this.parent.out(), this.parent.err()), hourly);
 		return options.dryRun ? night.preview() : night.run(unlessDone);
 	}
 
 	@Command(
-			description = "Stops this host's nightly backup. The cluster expects none until a host runs one again. The repository and its settings stay.")
+			description = "Stops the nightly and hourly backups of this host, or over ssh of all servers. The cluster expects none until a host runs one again. The repository and its settings stay.")
 	int disable(@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		NightlyClient client = new NightlyClient(this.parent::node);
+		if (servers().haveTheSetup()) {
+			return servers().runOnEach(List.of("backups", "disable", "--dry-run=" + dryRun), () -> {
+				if (!dryRun && !client.clusterId().isEmpty()) {
+					client.expect(false);
+				}
+				return say("No server that this command reaches makes backups, and the cluster "
+						+ (dryRun ? "would expect" : "expects") + " none.");
+			});
+		}
 		boolean isKnown = !client.clusterId().isEmpty();
 		if (dryRun) {
 			return say("This host would make no nightly backup, and the cluster would expect none.");
 		}
-		boolean hadTimer = new NodeService(this.parent.environment()).switchUnit(this.directory, TIMER, false);
+		boolean hadTimer = new BackupTimers(this.parent.environment()).disable(folder());
 		if (isKnown) {
+			client.reportDisabled();
 			client.expect(false);
 		}
 		return say("The cluster expects no nightly backup"
@@ -236,7 +198,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			NightlySettings added = settings
 				.with(NightlySettings.TRY, (this.tries != null) ? this.tries : settings.has(NightlySettings.TRY))
 				.with(NightlySettings.LIVE, (this.live != null) ? this.live : settings.has(NightlySettings.LIVE));
-			return ((this.weeks != null) ? added.with(NightlySettings.WEEKS, this.weeks) : added).checked();
+			return added.with(NightlySettings.WEEKS, this.weeks).checked();
 		}
 
 	}

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -112,6 +114,50 @@ public final class NightlyClient {
 
 	void reportNight(String error) {
 		ask("POST", path("report"), JsonNodeFactory.instance.objectNode().put("error", error));
+	}
+
+	JsonNode previewStops(BackupSubject subject) {
+		return DryRun.preview(node(), path("preview").with("stop", true).with("empty", true), subject.toOrder());
+	}
+
+	/** Returns the name of the node, unless it is too old to know its host's setup. */
+	String requireHost() {
+		String host = CliJson.text(show(), "dockerInstance");
+		if (host.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED, "The node at " + node().address()
+					+ " has an older version of DockerMod, which lacks hourly backups and the setup over ssh: upgrade it first");
+		}
+		return host;
+	}
+
+	void reportSetup(Storage storage, boolean hourly) {
+		reportHost(storage, JsonNodeFactory.instance.objectNode().put("hourly", hourly));
+	}
+
+	void reportStorage(Storage storage) {
+		reportHost(storage, JsonNodeFactory.instance.objectNode());
+	}
+
+	void reportHour(String error) {
+		reportHost(null, JsonNodeFactory.instance.objectNode().put("hourError", error));
+	}
+
+	void reportDisabled() {
+		reportHost(null, JsonNodeFactory.instance.objectNode().put("disabled", true));
+	}
+
+	/** An older node would take this report for the end of a night. */
+	private void reportHost(@Nullable Storage storage, ObjectNode fields) {
+		String host = CliJson.text(show(), "dockerInstance");
+		if (host.isEmpty()) {
+			return;
+		}
+		if (storage != null) {
+			// a machine outside the cluster can make the backups, too
+			fields.put("storage", storage.findNode(node().address().isLocal() ? host : "",
+					() -> node().get(DockerPath.of("cluster", "nodes")).path("nodes")));
+		}
+		ask("POST", path("report"), JsonNodeFactory.instance.objectNode().set("setup", fields));
 	}
 
 	/** Lets each night miss some subjects until they are restored. */

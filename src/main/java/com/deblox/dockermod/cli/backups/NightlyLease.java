@@ -52,7 +52,11 @@ final class NightlyLease {
 	 * work.
 	 */
 	int holdDuring(IntSupplier work) {
-		acquire();
+		return holdDuring(MAX_WAIT, work);
+	}
+
+	int holdDuring(Duration maxWait, IntSupplier work) {
+		acquire(maxWait);
 		this.renewed = this.clock.instant();
 		try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
 			timer.scheduleWithFixedDelay(this::renew, RENEWAL.toSeconds(), RENEWAL.toSeconds(), TimeUnit.SECONDS);
@@ -63,12 +67,13 @@ final class NightlyLease {
 		}
 	}
 
-	private void acquire() {
-		Deadline deadline = Deadline.in(MAX_WAIT);
+	private void acquire(Duration maxWait) {
+		Deadline deadline = Deadline.in(maxWait);
 		for (boolean isFirst = true; !this.client.acquireLease(this.holder); isFirst = false) {
 			if (deadline.isExpired()) {
 				throw new CommandException(ExitStatus.FAILED, "Another backup of the cluster has not ended within "
-						+ MAX_WAIT.toHours() + " hours: end it on its host");
+						+ ((maxWait.toHours() > 1) ? maxWait.toHours() + " hours" : maxWait.toMinutes() + " minutes")
+						+ ": end it on its host");
 			}
 			if (isFirst) {
 				this.err.printNow("Waiting for another backup or restore of the cluster …");

@@ -11,22 +11,32 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One run of the nightly backup: the archives, the cluster's part, the removal of old
  * backups, and the tries. Each step runs also if the one before has failed, as long as
- * the run has its lease.
+ * the run has its lease. An hourly run has only the first two steps.
  */
 final class NightlyRun implements BackupSeries.Destination {
 
 	/** The timers of two hosts fire within this time of each other. */
 	private static final Duration RECENT = Duration.ofMinutes(30);
+
+	private static final Duration RECENT_HOUR = Duration.ofMinutes(5);
+
+	/** The other run can fill another repository, so an hourly one waits for it, too. */
+	private static final Duration HOURLY_WAIT = Duration.ofMinutes(45);
 
 	private static final Duration LAST_NIGHT = Duration.ofHours(36);
 
@@ -42,6 +52,9 @@ final class NightlyRun implements BackupSeries.Destination {
 
 	private final NightlyClient client;
 
+	/** Only an hourly run has one. */
+	private final @Nullable HourlyChoice hour;
+
 	private final List<StoredBackup> stored = new ArrayList<>();
 
 	private final Set<String> errors = new LinkedHashSet<>();
@@ -54,17 +67,20 @@ final class NightlyRun implements BackupSeries.Destination {
 	/** Those that this run need not repeat. */
 	private List<StoredBackup> recent = List.of();
 
-	NightlyRun(NightlyClient client, NightlySettings settings, CliEnvironment environment, BackupOutput output) {
+	NightlyRun(NightlyClient client, NightlySettings settings, CliEnvironment environment, BackupOutput output,
+			boolean hourly) {
 		this.client = client;
 		this.settings = settings;
-		this.repository = new Repository(settings, environment, output.err());
+		Repository repository = new Repository(settings, environment, output.err());
+		this.repository = hourly ? repository.hourly() : repository;
+		this.hour = hourly ? new HourlyChoice(client, settings.has(NightlySettings.LIVE), output) : null;
 		this.lease = new NightlyLease(client, environment.clock(), output.err());
 		this.clock = environment.clock();
 		this.output = output;
 	}
 
 	int preview() {
-		ownSnapshots();
+		this.before = ownSnapshots();
 		int status = series(true).status();
 		this.output.say("These backups, and that of the cluster, would go to " + this.repository + ".");
 		return status;
@@ -72,26 +88,43 @@ final class NightlyRun implements BackupSeries.Destination {
 
 	/** Returns the exit status. */
 	int run(boolean unlessDone) {
-		Instant since = unlessDone ? this.clock.instant().minus(RECENT) : Instant.MAX;
-		return this.lease.holdDuring(() -> {
+		HourlyChoice hour = this.hour;
+		Duration window = (hour != null) ? RECENT_HOUR : RECENT;
+		Instant since = unlessDone ? this.clock.instant().minus(window) : Instant.MAX;
+		IntSupplier work = () -> {
 			try {
 				this.before = ownSnapshots();
+				this.client.reportStorage(new Storage(this.settings));
 				// a snapshot from a clock that was wrong must not end all later backups
-				Instant until = this.clock.instant().plus(RECENT);
+				Instant until = this.clock.instant().plus(window);
 				this.recent = this.before.stream()
 					.filter((one) -> one.isComplete() && one.time().isAfter(since) && one.time().isBefore(until))
+					.filter((one) -> hour != null || !one.isHourly())
 					.toList();
 				if (this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
 					this.output.say("Another run has just saved everything in " + this.repository + ".");
+					if (hour != null) {
+						report("");
+					}
 					return ExitStatus.SUCCESS;
 				}
-				return save();
+				return (hour != null) ? saveHour(hour) : save();
 			}
 			catch (CommandException ex) {
-				attempt("The cluster does not know of this failure", () -> this.client.reportNight(ex.getMessage()));
+				attempt("The cluster does not know of this failure", () -> report(ex.getMessage()));
 				throw ex;
 			}
-		});
+		};
+		return (hour != null) ? this.lease.holdDuring(HOURLY_WAIT, work) : this.lease.holdDuring(work);
+	}
+
+	private void report(String error) {
+		if (this.hour != null) {
+			this.client.reportHour(error);
+		}
+		else {
+			this.client.reportNight(error);
+		}
 	}
 
 	private List<StoredBackup> ownSnapshots() {
@@ -104,18 +137,7 @@ final class NightlyRun implements BackupSeries.Destination {
 	private int save() {
 		this.cluster = this.client.expect(true);
 		step("The copy of an earlier try is not removed", this.client::removeCopies);
-		this.repository.awaitUnlocked();
-		BackupSeries.Result series = series(false);
-		this.errors.addAll(series.errors());
-		// the project of a user has a problem of its own, which that user sees
-		List<String> lacking = series.lacking()
-			.stream()
-			.filter((one) -> one.owner().isEmpty())
-			.map(BackupSubject::fullName)
-			.toList();
-		if (!lacking.isEmpty()) {
-			this.errors.add("No complete backup was made of " + String.join(", ", lacking));
-		}
+		BackupSeries.Result series = saveArchives();
 		List<BackupSubject> awaited = this.client.awaited();
 		awaited.forEach((one) -> fail(
 				one.fullName() + " has not come back with the cluster: repeat 'dockermod cluster restore', and add "
@@ -137,7 +159,39 @@ final class NightlyRun implements BackupSeries.Destination {
 		this.client.reportNight(String.join(". ", this.errors));
 		boolean haveWorked = !this.settings.has(NightlySettings.TRY)
 				|| new BackupTries(this.client, this.repository, this.lease, this.output).run(complete);
-		return (this.errors.isEmpty() && series.lacking().isEmpty() && haveWorked) ? ExitStatus.SUCCESS
+		return status(series.lacking().isEmpty() && haveWorked);
+	}
+
+	private int saveHour(HourlyChoice hour) {
+		String id = this.client.clusterId();
+		this.cluster = id.isEmpty() ? this.client.expect(true) : id;
+		BackupSeries.Result series = saveArchives();
+		this.errors.addAll(hour.missed());
+		step("The cluster's secrets, tokens and certificates are not saved",
+				() -> saveCluster(Stream.concat(series.subjects().stream(), hour.left(this.before)).toList(),
+						series.errors().isEmpty(), series.lacking().isEmpty()));
+		report(String.join(". ", this.errors));
+		return status(series.lacking().isEmpty() && series.problems().isEmpty());
+	}
+
+	private BackupSeries.Result saveArchives() {
+		this.repository.awaitUnlocked();
+		BackupSeries.Result series = series(false);
+		this.errors.addAll(series.errors());
+		// the project of a user has a problem of its own, which that user sees
+		List<String> lacking = series.lacking()
+			.stream()
+			.filter((one) -> one.owner().isEmpty())
+			.map(BackupSubject::fullName)
+			.toList();
+		if (!lacking.isEmpty()) {
+			this.errors.add("No complete backup was made of " + String.join(", ", lacking));
+		}
+		return series;
+	}
+
+	private int status(boolean isWhole) {
+		return (this.errors.isEmpty() && isWhole) ? ExitStatus.SUCCESS
 				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
 	}
 
@@ -158,8 +212,8 @@ final class NightlyRun implements BackupSeries.Destination {
 	}
 
 	private BackupSeries.Result series(boolean dryRun) {
-		return new BackupSeries(this.client.node(), this.output,
-				(path) -> path.with(this.settings.has(NightlySettings.LIVE) ? "live" : "stop", true), this)
+		return new BackupSeries(this.client.node(), this.output, (path) -> this.settings.has(NightlySettings.LIVE)
+				? path.with("live", true) : path.with("stop", (this.hour == null) ? true : null), this)
 			.run(dryRun, this.clock);
 	}
 
@@ -167,19 +221,15 @@ final class NightlyRun implements BackupSeries.Destination {
 		List<BackupSubject> awaited = this.client.awaited();
 		Set<BackupSubject> subjects = new LinkedHashSet<>(present);
 		subjects.addAll(awaited);
-		ClusterBackup last = this.before.reversed()
-			.stream()
-			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
-			.findFirst()
-			.flatMap(this::read)
-			.orElse(null);
-		if (last != null && !areAll) {
+		ClusterBackup last = areAll ? null : lastCluster((one) -> true);
+		if (last != null) {
 			// the projects of a lost host still belong to the cluster
 			subjects.addAll(last.subjects());
 		}
 		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster, this.clock)) {
 			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
-			Stream.ofNullable(last)
+			// an hour must not use up the one report of a loss
+			Stream.ofNullable((this.hour == null) ? lastCluster((one) -> !one.isHourly()) : null)
 				.flatMap((one) -> one.lostWithHosts(now, present))
 				.filter((one) -> !awaited.contains(one))
 				.forEach((one) -> fail("The " + one.kind() + " " + one.fullName()
@@ -195,6 +245,15 @@ final class NightlyRun implements BackupSeries.Destination {
 		catch (IOException ex) {
 			throw Repository.failure(ex);
 		}
+	}
+
+	private @Nullable ClusterBackup lastCluster(Predicate<StoredBackup> counts) {
+		return this.before.reversed()
+			.stream()
+			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER) && counts.test(one))
+			.findFirst()
+			.flatMap(this::read)
+			.orElse(null);
 	}
 
 	/** A damaged snapshot must not keep the next one from being made. */
@@ -226,6 +285,16 @@ final class NightlyRun implements BackupSeries.Destination {
 		if (this.errors.add(error)) {
 			this.output.error(error);
 		}
+	}
+
+	@Override
+	public boolean waits() {
+		return this.hour == null;
+	}
+
+	@Override
+	public boolean takes(BackupSubject subject, Supplier<JsonNode> list) {
+		return this.hour == null || this.hour.takes(subject, list.get(), this.before);
 	}
 
 	@Override

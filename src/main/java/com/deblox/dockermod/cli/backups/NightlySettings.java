@@ -35,6 +35,10 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 
 	static final String WEEKS = "BACKUP_KEEP_WEEKS";
 
+	static final String HOURLY = "BACKUP_HOURLY";
+
+	static final String TIME = "BACKUP_TIME";
+
 	static final String PASSWORD = "RESTIC_PASSWORD";
 
 	static final String REPOSITORY = "RESTIC_REPOSITORY";
@@ -46,6 +50,9 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 	/** The variables of restic and of its kinds of storage. */
 	private static final Pattern OF_RESTIC = Pattern
 		.compile("(RESTIC|AWS|B2|AZURE|GOOGLE|OS|ST|RCLONE)_\\w+|(?i:(https?|no)_proxy)");
+
+	private static final Map<String, String> PREFIXES = Map.of("s3", "(RESTIC_)?AWS", "b2", "B2", "azure", "AZURE",
+			"gs", "GOOGLE", "swift", "(OS|ST)", "rclone", "RCLONE", "rest", "RESTIC_REST");
 
 	private static final Pattern LINE = Pattern.compile("export (\\w+)='(.*)'");
 
@@ -66,8 +73,25 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 	/** Names a repository. The variables of the process override those of the file. */
 	public static NightlySettings at(String repository, @Nullable Path passwordFile, Path folder,
 			CliEnvironment environment) {
-		Map<String, String> variables = read(folder.resolve(FILE));
-		Map<String, String> given = given(environment);
+		return at(repository, passwordFile, folder, read(folder.resolve(FILE)), given(environment));
+	}
+
+	/**
+	 * Returns what a laptop gives its servers: the password, and the variables of this
+	 * kind of storage. Its other credentials, its paths and its proxy stay there.
+	 */
+	static Map<String, String> toSend(String repository, @Nullable Path passwordFile, CliEnvironment environment) {
+		String prefix = PREFIXES.get(repository.split(":", 2)[0]);
+		Map<String, String> variables = at(repository, passwordFile, Path.of(FOLDER), new TreeMap<>(),
+				given(environment))
+			.variables();
+		variables.keySet()
+			.removeIf((name) -> !name.equals(PASSWORD) && (prefix == null || !name.matches(prefix + "_.*")));
+		return variables;
+	}
+
+	private static NightlySettings at(String repository, @Nullable Path passwordFile, Path folder,
+			Map<String, String> variables, Map<String, String> given) {
 		if (new NightlySettings(folder, given).hasPassword()) {
 			variables.keySet().removeIf((name) -> name.startsWith(PASSWORD));
 		}
@@ -97,25 +121,33 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 	}
 
 	private static Map<String, String> read(Path file) {
-		Map<String, String> variables = new TreeMap<>();
 		try {
-			for (String line : Files.notExists(file) ? List.<String>of() : SecretFile.lines(file)) {
-				Matcher parts = LINE.matcher(line);
-				if (!parts.matches()) {
-					throw new CommandException(ExitStatus.FAILED,
-							file + " has a line in an unknown form: write each one as export NAME='value'");
-				}
-				variables.put(parts.group(1), parts.group(2).replace(QUOTE, "'"));
-			}
+			return parse(file.toString(), Files.notExists(file) ? List.of() : SecretFile.lines(file));
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED,
 					"This command needs " + file + ", " + ex.getMessage() + ": run it as root, as with sudo", ex);
 		}
+	}
+
+	static Map<String, String> parse(String file, List<String> lines) {
+		Map<String, String> variables = new TreeMap<>();
+		for (String line : lines) {
+			Matcher parts = LINE.matcher(line);
+			if (!parts.matches()) {
+				throw new CommandException(ExitStatus.FAILED,
+						file + " has a line in an unknown form: write each one as export NAME='value'");
+			}
+			variables.put(parts.group(1), parts.group(2).replace(QUOTE, "'"));
+		}
 		return variables;
 	}
 
-	NightlySettings with(String name, Object value) {
+	/** Without a value, the variable stays as it is. */
+	NightlySettings with(String name, @Nullable Object value) {
+		if (value == null) {
+			return this;
+		}
 		Map<String, String> changed = new TreeMap<>(this.variables);
 		changed.put(name, value.toString());
 		return new NightlySettings(this.folder, changed);
@@ -147,15 +179,24 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 			throw new CommandException(ExitStatus.USAGE,
 					"--keep-weeks, or " + WEEKS + " in " + file() + ", is " + weeks + ": use a number from 0 to 9999");
 		}
+		String time = this.variables.get(TIME);
+		if (time != null && !time.matches("([01]?\\d|2[0-3]):[0-5]\\d")) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--time, or " + TIME + " in " + file() + ", is " + time + ": use hours and minutes, as in 04:30");
+		}
 		return this;
 	}
 
 	/** Returns the tags by which other hosts learn the options. */
 	Stream<String> tags(List<StoredBackup> snapshots) {
-		return Stream
-			.of(StoredBackup.tag("weeks", weeks(snapshots)), has(TRY) ? "option=--try" : "",
-					has(LIVE) ? "option=--live" : "")
+		return Stream.of(StoredBackup.tag("weeks", weeks(snapshots)), has(TRY) ? "option=--try" : "",
+				has(LIVE) ? "option=--live" : "", has(HOURLY) ? "option=--hourly" : "", this.variables.containsKey(TIME)
+						? StoredBackup.tag("option", "--time=" + this.variables.get(TIME)) : "")
 			.filter((tag) -> !tag.isEmpty());
+	}
+
+	String location() {
+		return this.variables.getOrDefault(REPOSITORY, "");
 	}
 
 	boolean hasPassword() {

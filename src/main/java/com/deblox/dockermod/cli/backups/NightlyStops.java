@@ -1,22 +1,31 @@
 package com.deblox.dockermod.cli.backups;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
 
 /** Tells a setup which containers would stop each night, and which backups would fail. */
 record NightlyStops(NightlyClient client, BackupOutput output) {
 
-	void print() {
+	void print(boolean hourly) {
 		try {
-			List<String> stopped = this.client.present().stream().flatMap(this::findStopped).distinct().toList();
+			Map<String, List<String>> bySubject = new LinkedHashMap<>();
+			this.client.present()
+				.forEach((one) -> bySubject.put(one.kind() + " " + one.fullName(), findStopped(one).toList()));
+			bySubject.values().removeIf(List::isEmpty);
+			if (hourly) {
+				bySubject.keySet()
+					.forEach((name) -> this.output
+						.say("The " + name + " is saved only at night, because its backup needs a stop."));
+			}
+			List<String> stopped = bySubject.values().stream().flatMap(List::stream).distinct().toList();
 			this.output.say(stopped.isEmpty() ? "The setup has found no container that stops for the backup."
 					: "These containers stop each night while their data is saved: " + String.join(", ", stopped)
 							+ ". To avoid that, set the label " + Labels.BACKUP
@@ -29,9 +38,7 @@ record NightlyStops(NightlyClient client, BackupOutput output) {
 
 	private Stream<String> findStopped(BackupSubject subject) {
 		try {
-			JsonNode preview = DryRun.preview(this.client.node(),
-					DockerPath.of("cluster", "backups", "preview").with("stop", true).with("empty", true),
-					subject.toOrder());
+			JsonNode preview = this.client.previewStops(subject);
 			CliJson.texts(preview, "errors").forEach((error) -> this.output.warning(subject.fullName() + ": " + error));
 			return preview.path("nodes").valueStream().flatMap((node) -> CliJson.texts(node, "stopped").stream());
 		}

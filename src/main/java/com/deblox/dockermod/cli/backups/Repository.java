@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -15,7 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -34,6 +38,11 @@ final class Repository {
 	/** restic takes the lock of another host for stale after 30 minutes. */
 	private static final Duration LOCK_TIME = Duration.ofMinutes(35);
 
+	/** A project with jobs cannot be deployed during its backup. */
+	static final Duration HOURLY_LIMIT = Duration.ofMinutes(10);
+
+	private static final Pattern TOO_OLD = Pattern.compile("restic 0\\.(\\d|1[0-3])\\.\\d+");
+
 	private static final Duration POLL = Duration.ofSeconds(5);
 
 	private static final int CHECKED_PARTS = 28;
@@ -45,6 +54,8 @@ final class Repository {
 	private final LinePrinter err;
 
 	private Duration patience = LOCK_TIME;
+
+	private boolean isHourly;
 
 	Repository(NightlySettings settings, CliEnvironment environment, LinePrinter err) {
 		this.settings = settings;
@@ -64,8 +75,30 @@ final class Repository {
 				this.err);
 	}
 
+	/**
+	 * Returns the repository for an hourly run, which must not keep a restore waiting.
+	 */
+	Repository hourly() {
+		Repository hourly = new Repository(this.settings, this.environment, this.err);
+		hourly.isHourly = true;
+		hourly.patience = Duration.ofMinutes(1);
+		return hourly;
+	}
+
+	String tagOfRun() {
+		return this.isHourly ? StoredBackup.HOURLY : StoredBackup.OURS;
+	}
+
+	void checkVersion() {
+		Matcher old = TOO_OLD.matcher(run("version"));
+		if (old.lookingAt()) {
+			throw new CommandException(ExitStatus.FAILED, "This host has " + old.group()
+					+ ", which cannot open the repositories of later versions: install 0.14 or later from https://github.com/restic/restic/releases as /usr/local/bin/restic");
+		}
+	}
+
 	Restic start(List<String> arguments) throws IOException {
-		return new Restic(this.settings, this.environment, arguments);
+		return new Restic(this.settings, this.environment, arguments, this.isHourly ? HOURLY_LIMIT : Restic.LIMIT);
 	}
 
 	String run(String... arguments) {
@@ -112,12 +145,29 @@ final class Repository {
 
 	/** Returns the snapshots of DockerMod, also unfinished ones, the oldest first. */
 	List<StoredBackup> snapshots() {
-		return CliJson.read(run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS))
+		return CliJson.read(listSnapshots())
 			.valueStream()
 			.map(StoredBackup::of)
 			.filter((one) -> !one.value("cluster").isEmpty())
 			.sorted(Comparator.comparing(StoredBackup::time))
 			.toList();
+	}
+
+	private String listSnapshots() {
+		try {
+			return run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS, "--tag", StoredBackup.HOURLY);
+		}
+		catch (CommandException ex) {
+			// an old restic goes on with the repository that it has created
+			try {
+				checkVersion();
+			}
+			catch (CommandException old) {
+				throw (old.getCause() != null) ? ex
+						: new CommandException(ex.status(), ex.getMessage() + "\n" + old.getMessage(), ex);
+			}
+			throw ex;
+		}
 	}
 
 	/** Returns the finished snapshots, each only with its latest tags. */
@@ -189,9 +239,28 @@ final class Repository {
 					proven.values().stream())
 				.toArray(String[]::new));
 		}
-		// their runs have died
-		before.stream().filter((one) -> !one.hasResult()).forEach((one) -> runAlone("forget", one.id()));
+		// the runs of those without a result have died
+		Stream.concat(before.stream().filter((one) -> !one.hasResult()), expiredHours())
+			.map(StoredBackup::id)
+			.gather(Gatherers.windowFixed(500))
+			.forEach((ids) -> runAlone(Stream.concat(Stream.of("forget"), ids.stream()).toArray(String[]::new)));
 		runAlone("prune");
+	}
+
+	/**
+	 * The day counts back from a subject's last complete backup, so a lost project keeps
+	 * its last hours. A backup from a wrong clock does not count.
+	 */
+	private Stream<StoredBackup> expiredHours() {
+		List<StoredBackup> all = backups();
+		Instant now = this.environment.clock().instant().plusSeconds(60);
+		Map<String, Instant> last = new TreeMap<>();
+		all.stream()
+			.filter((one) -> one.isComplete() && one.time().isBefore(now))
+			.forEachOrdered((one) -> last.put(one.file(), one.time()));
+		return all.stream()
+			.filter((one) -> one.isHourly()
+					&& one.time().plus(Duration.ofDays(1)).isBefore(last.getOrDefault(one.file(), now)));
 	}
 
 	/**

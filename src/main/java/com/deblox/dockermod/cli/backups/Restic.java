@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.bytes.BulkStream;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of restic, as the stream of its output. That stream ends with an exception if
@@ -25,7 +26,7 @@ import com.deblox.dockermod.cli.output.CliJson;
 final class Restic extends BulkStream {
 
 	/** A storage that hangs must not keep the next night's run from starting. */
-	private static final Duration LIMIT = Duration.ofHours(20);
+	static final Duration LIMIT = Duration.ofHours(20);
 
 	private static final int LAST_LINES = 4;
 
@@ -35,7 +36,10 @@ final class Restic extends BulkStream {
 
 	private final CompletableFuture<String> errors;
 
-	Restic(NightlySettings settings, CliEnvironment environment, List<String> arguments) throws IOException {
+	private volatile @Nullable Duration exceeded;
+
+	Restic(NightlySettings settings, CliEnvironment environment, List<String> arguments, Duration limit)
+			throws IOException {
 		Path program = environment.program("restic");
 		if (program == null) {
 			throw new IOException("restic is not installed: run 'apt install restic'");
@@ -49,7 +53,10 @@ final class Restic extends BulkStream {
 		this.verb = arguments.getFirst();
 		this.process = builder.start();
 		this.errors = CompletableFuture.supplyAsync(this::lastErrors, Thread::startVirtualThread);
-		this.process.onExit().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).whenComplete((ended, timeout) -> kill());
+		this.process.onExit().orTimeout(limit.toSeconds(), TimeUnit.SECONDS).whenComplete((ended, timeout) -> {
+			this.exceeded = (timeout != null) ? limit : null;
+			kill();
+		});
 	}
 
 	private String lastErrors() {
@@ -90,6 +97,11 @@ final class Restic extends BulkStream {
 	public int read(byte[] bytes, int offset, int length) throws IOException {
 		int read = this.process.getInputStream().read(bytes, offset, length);
 		if (read < 0 && this.process.onExit().join().exitValue() != 0) {
+			Duration limit = this.exceeded;
+			if (limit != null) {
+				throw new IOException("'restic " + this.verb + "' has not ended within " + limit.toMinutes()
+						+ " minutes: check the storage and its connection");
+			}
 			throw new IOException("'restic " + this.verb + "' has failed with status " + this.process.exitValue() + ": "
 					+ this.errors.completeOnTimeout("", 5, TimeUnit.SECONDS).join());
 		}

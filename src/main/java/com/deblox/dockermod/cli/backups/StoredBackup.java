@@ -29,6 +29,12 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 	/** Marks the snapshots that the run may forget. */
 	static final String OURS = "dockermod";
 
+	/**
+	 * An hourly snapshot has this tag in the place of {@link #OURS}, so neither restic's
+	 * policy nor an older version takes it for a nightly one.
+	 */
+	static final String HOURLY = "dockermod-hourly";
+
 	static final String COMPLETE = "result=complete";
 
 	static final String INCOMPLETE = "result=incomplete";
@@ -105,6 +111,10 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 	/** Without a result, its run has died or is not over, and the file can be cut off. */
 	boolean hasResult() {
 		return !value("result").isEmpty();
+	}
+
+	boolean isHourly() {
+		return this.tags.contains(HOURLY);
 	}
 
 	boolean isComplete() {

@@ -70,7 +70,7 @@ final class Upload implements BackupDownload.Store {
 	private void send(byte[] bytes, int offset, int length) throws IOException {
 		if (this.restic == null) {
 			List<String> tags = new ArrayList<>(
-					List.of(StoredBackup.OURS, StoredBackup.tag("cluster", this.cluster), this.mark));
+					List.of(this.repository.tagOfRun(), StoredBackup.tag("cluster", this.cluster), this.mark));
 			this.subject.toJson().forEachEntry((name, value) -> tags.add(StoredBackup.tag(name, value.asString())));
 			tags.removeIf((tag) -> tag.endsWith("="));
 			this.restic = this.repository.start(List.of("backup", "--json", "--stdin", "--stdin-filename",

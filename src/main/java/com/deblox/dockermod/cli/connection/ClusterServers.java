@@ -27,6 +27,8 @@ public record ClusterServers(Invocation command) {
 				.filter((server) -> !server.dockerHost().equals(own.dockerHost()))
 				// the context's own server has just failed, if it is among these
 				.sorted(Comparator.comparing(context::isAt))
+				.toList()
+				.stream()
 				.filter((server) -> answers(server, known, silent));
 		}
 		return Stream.concat(Stream.of(own), others).map((server) -> new ServerCommand(server, environment));

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.connection;
 
+import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -27,31 +29,39 @@ public record ServerCommand(NodeAddress address, CliEnvironment environment) {
 
 	private static final int SSH_FAILED = 255;
 
+	/** No command of ours that opens a file of a server ends with this status. */
+	private static final int NO_FILE = 79;
+
 	/** Returns a client of its node, which the caller closes. */
 	public NodeClient connect() {
 		return new NodeClient(this.address, this.address.dialer(this.environment, null, null), null);
 	}
 
-	/** Whether the server has a file. That needs root only in a closed folder. */
-	public boolean has(Path file) {
-		return ask(quote(List.of("sh", "-c",
-				"if [ -d \"${0%/*}\" ] && [ ! -x \"${0%/*}\" ]; then sudo -n test ! -e \"$0\"; else test ! -e \"$0\"; fi || echo yes",
-				file.toString().replace('\\', '/'))))
-			.equals("yes");
+	/**
+	 * Runs a command with the user's output. It also gets the user's terminal, so that it
+	 * and sudo can ask questions.
+	 * @return its exit status, or nothing if the server lacks the file
+	 */
+	public OptionalInt runIfExists(Path file, List<String> arguments) {
+		// one call, because only root may see the file, and sudo can ask at each
+		String check = "[ -e \"$0\" ] || exit " + NO_FILE + "; echo \"Server: $1\" >&2; shift; exec \"$@\"";
+		int status = runAsRoot(quote(List.of("sh", "-c", check, pathOf(file), toString())) + " " + line(arguments));
+		return (status == NO_FILE) ? OptionalInt.empty() : OptionalInt.of(status);
 	}
 
-	/**
-	 * Runs a command with the user's output, and returns its exit status. It also gets
-	 * the user's terminal, so that it and sudo can ask questions.
-	 */
-	public int run(List<String> arguments) {
+	/** Writes a path as a server does, also on Windows. */
+	public static String pathOf(Path file) {
+		return file.toString().replace(File.separatorChar, '/');
+	}
+
+	private int runAsRoot(String line) {
 		boolean terminal = this.environment.terminal();
 		String sudo = ask("id -u").equals("0") ? "" : terminal ? "sudo -H " : "sudo -n -H ";
 		if (!sudo.isEmpty() && !terminal && !ask("sh -c 'sudo -n id -u || true'").equals("0")) {
 			throw new CommandException(ExitStatus.FAILED, this
 					+ " cannot become root: log in as root, or as a user with sudo. If sudo needs a password, run this command in a terminal");
 		}
-		List<String> words = ssh(sudo + line(arguments));
+		List<String> words = ssh(sudo + line);
 		if (terminal) {
 			words.set(words.indexOf("-T"), "-t");
 			words.add(1, "-oLogLevel=ERROR");

@@ -164,7 +164,7 @@ public final class Server {
 	 * Runs a program or a function of the scripts, and returns its output.
 	 * @param purpose completes "could not …"
 	 */
-	String run(String purpose, List<String> words) {
+	public String run(String purpose, List<String> words) {
 		return output(purpose, call(words));
 	}
 

@@ -20,13 +20,14 @@ import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.deblox.dockermod.server.web.BodyReader;
 import jakarta.servlet.http.HttpServletRequest;
+import tools.jackson.databind.JsonNode;
+
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Serves the nightly run and the restore of a cluster, only to administrators.
@@ -39,6 +40,8 @@ class NightlyController {
 
 	private final NightlyBackups nightly;
 
+	private final BackupSetups setups;
+
 	private final RunLease lease;
 
 	private final CopyRemoval copies;
@@ -47,9 +50,10 @@ class NightlyController {
 
 	private final RoleRights rights;
 
-	NightlyController(NightlyBackups nightly, RunLease lease, CopyRemoval copies, List<ClusterState> parts,
-			RoleRights rights) {
+	NightlyController(NightlyBackups nightly, BackupSetups setups, RunLease lease, CopyRemoval copies,
+			List<ClusterState> parts, RoleRights rights) {
 		this.nightly = nightly;
+		this.setups = setups;
 		this.lease = lease;
 		this.copies = copies;
 		this.parts = parts;
@@ -60,7 +64,8 @@ class NightlyController {
 	Map<String, Object> show(HttpServletRequest request) {
 		administrator(request);
 		return Map.of("cluster", this.nightly.clusterId(), "successors", this.nightly.successors(), "restored",
-				this.nightly.records().restored(), "recovery", this.nightly.recovery());
+				this.nightly.records().restored(), "recovery", this.nightly.recovery(), "dockerInstance",
+				this.setups.self());
 	}
 
 	@PostMapping("/cluster/backups/nightly")
@@ -94,6 +99,9 @@ class NightlyController {
 		if (report.has("recovery")) {
 			this.nightly.await(report.at("/recovery/at").asString(""),
 					BackupSubject.allOf(report.at("/recovery/awaited")));
+		}
+		else if (report.has("setup")) {
+			this.setups.report(report.path("setup"));
 		}
 		else if (subject.isMissingNode()) {
 			this.nightly.ended(error);

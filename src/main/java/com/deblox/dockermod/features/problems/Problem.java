@@ -51,7 +51,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
-			Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA);
+			Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -113,6 +113,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
 			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
 			case BACKUP_FAILED, BACKUP_OVERDUE -> "backup/" + this.owner + "/" + this.name;
+			case BACKUP_AT_RISK -> "repository/" + this.owner + "/" + this.name;
 			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
@@ -202,7 +203,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 
 		JOB_FAILED("has a scheduled job that has not succeeded"),
-		NOT_SPREAD("has all replicas of a service on one host");
+		BACKUP_AT_RISK("would lose its backups with its host"), NOT_SPREAD("has all replicas of a service on one host");
 
 		private final String words;
 

@@ -89,6 +89,21 @@ class BackupsCommandTests {
 	}
 
 	@Test
+	void hourlyBackupNeverTakesThePlaceOfAWeeksNightlyOne() throws IOException {
+		setUp();
+		for (String run : List.of("03:00:00' --tag dockermod", "12:40:00' --tag dockermod-hourly")) {
+			restic("backup --stdin --stdin-filename shop.tar --time '2020-06-03 " + run
+					+ ",cluster=c1,kind=project,name=shop,result=complete <nightly.env");
+		}
+		serve(archive("{}"));
+		this.node.json("/cluster/backups/preview", "{}");
+		run(0, "backups run --hourly");
+		run(0, "backups run --unless-done");
+		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Run}}"))
+			.matches("2020\\S+=nightly\n(?!2020)\\S+=hourly\n\\S+=nightly\n");
+	}
+
+	@Test
 	void hostWithoutItsOwnNumberKeepsAsManyWeeksAsAnother() throws IOException {
 		setUp();
 		for (int month = 1; month < 10; month++) {

@@ -37,6 +37,12 @@ final class FakeBackupCluster implements AutoCloseable {
 	/** The projects whose archives lack data. */
 	final Set<String> incomplete = new CopyOnWriteArraySet<>();
 
+	/** The projects whose backups need a stop. */
+	final Set<String> unlabelled = new CopyOnWriteArraySet<>();
+
+	/** What the host has said of its setup and its hourly runs. */
+	final List<String> setups = new CopyOnWriteArrayList<>();
+
 	final Set<String> changing = new CopyOnWriteArraySet<>();
 
 	final Set<String> withCommands = new CopyOnWriteArraySet<>();
@@ -79,6 +85,8 @@ final class FakeBackupCluster implements AutoCloseable {
 				(call) -> call.method().equals("GET") ? Map.of("subjects", subjects(this.projects.keySet()), "changing",
 						subjects(this.changing), "withCommands", subjects(this.withCommands))
 						: save(call.text("project")));
+		on("/cluster/backups/preview", (call) -> Map.of("nodes", this.unlabelled.contains(call.text("project"))
+				? List.of(Map.of("stops", true, "stopped", List.of(call.text("project") + "-db-1"))) : List.of()));
 		on("/cluster/backups/restore", this::restore);
 		on("/cluster/backups/result", (call) -> this.steps
 			.add((call.query("error").isEmpty() ? "confirm " : "miss ") + call.text("project")));
@@ -110,8 +118,8 @@ final class FakeBackupCluster implements AutoCloseable {
 			if (call.method().equals("POST") && this.id.isEmpty()) {
 				this.id = "of-" + this.host;
 			}
-			return Map.of("cluster", this.id, "restored", subjects(this.restored), "recovery",
-					Map.of("at", this.recoveryTime, "awaited", subjects(this.awaited)));
+			return Map.of("cluster", this.id, "dockerInstance", this.host, "restored", subjects(this.restored),
+					"recovery", Map.of("at", this.recoveryTime, "awaited", subjects(this.awaited)));
 		});
 		on("/cluster/backups/lease", (call) -> {
 			if (this.holder.isEmpty() || this.holder.equals(call.query("holder"))) {
@@ -137,6 +145,9 @@ final class FakeBackupCluster implements AutoCloseable {
 			this.recoveryTime = report.at("/recovery/at").asString();
 			this.awaited.clear();
 			this.awaited.addAll(report.findValuesAsString("name"));
+		}
+		else if (report.has("setup")) {
+			this.setups.add(report.path("setup").toString());
 		}
 		else if (!report.has("restore")) {
 			this.nights.add(call.text("error"));

@@ -130,6 +130,35 @@ class OneNightLabTests extends LabTests {
 		}
 	}
 
+	@Test
+	@Tag("release-variants")
+	void hourStopsNothingAndARepositoryBesideItsDataIsAProblem() {
+		String project = " --stop-signal KILL -l com.docker.compose.service=app -l com.docker.compose.project=";
+		MoveLab.onDaemon("node1", "run -d --name uploads-1 -l dockermod.backup=live" + project
+				+ "uploads -v files:/d busybox sleep 100000");
+		MoveLab.onDaemon("node2", "run -d --name diary-1" + project + "diary -v notes:/d busybox sleep 100000");
+		await(30).until(() -> node1.listedIds().size() == 2);
+		String inspect = "inspect -f {{.State.StartedAt}} diary-1";
+		String started = MoveLab.onDaemon("node2", inspect);
+		try {
+			assertThat(lab.run("shell", "node1", "bash", "-c", FireDrill.FUNCTIONS + "cd " + this.folder + "\n" + """
+					docker exec uploads-1 sh -c 'echo noon >/d/file'
+					dockermod backups setup repository --hourly --directory .
+					dockermod backups run --hourly --directory .
+					""")).contains("The project diary is saved only at night", "1 of 1 backups are complete");
+			assertThat(MoveLab.onDaemon("node2", inspect)).isEqualTo(started);
+			await(60).untilAsserted(() -> assertThat(dockermod("status -p uploads")).contains("backup-at-risk"));
+			assertThat(Dockermod.run(node2, "doctor").out()).contains("uploads would lose its backups")
+				.doesNotContain("diary would lose");
+			clear();
+			dockermod("restore uploads node3 --at latest");
+			assertThat(MoveLab.onDaemon("node3", "run --rm -v files:/d busybox cat /d/file")).contains("noon");
+		}
+		finally {
+			dockermod("backups disable --directory " + this.folder);
+		}
+	}
+
 	private static String deploy(Path project) {
 		return new DeployLab(project, node1).deploy("--from-checkout", "--pull", "never", "--on", "node2");
 	}

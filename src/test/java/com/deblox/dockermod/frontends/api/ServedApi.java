@@ -54,6 +54,7 @@ import com.deblox.dockermod.features.limits.ClusterUsage;
 import com.deblox.dockermod.features.moves.Evacuation;
 import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.moves.Rebalancer;
+import com.deblox.dockermod.features.nightly.BackupSetups;
 import com.deblox.dockermod.features.nightly.CopyRemoval;
 import com.deblox.dockermod.features.nightly.NightlyBackups;
 import com.deblox.dockermod.features.nightly.RunLease;
@@ -80,6 +81,9 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -88,8 +92,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -138,6 +140,9 @@ public abstract class ServedApi {
 
 	@MockitoBean
 	NightlyBackups nightly;
+
+	@MockitoBean
+	BackupSetups setups;
 
 	@MockitoBean
 	RunLease runLease;

@@ -17,12 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param daemon the id of a daemon that has containers of the project, or {@code null}
  * after their removal
  * @param nightly only in the record of {@link BackupSubject#CLUSTER}
+ * @param setup only in the record of a host that makes backups, which older nodes pass on
+ * unread
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
-		@Nullable Restore restore, @Nullable Nightly nightly) implements DurableMap.Value {
+		@Nullable Restore restore, @Nullable Nightly nightly, @Nullable Setup setup) implements DurableMap.Value {
 
 	private static final int LONGEST_TEXT = 1000;
+
+	public BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
+			@Nullable Restore restore, @Nullable Nightly nightly) {
+		this(subject, changed, completed, error, daemon, restore, nightly, null);
+	}
 
 	/** Adds only a millisecond, so that the record of a later backup wins. */
 	BackupRecord on(@Nullable String daemon) {
@@ -92,6 +99,23 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * @param awaited what it has yet to bring back
 	 */
 	public record Recovery(String at, List<BackupSubject> awaited) {
+	}
+
+	/**
+	 * The backups that one host makes.
+	 *
+	 * @param storage the node whose host has the repository, or an empty string
+	 * @param since when the host first reported that storage
+	 * @param hour the end of its last hourly run without an error, or else the time of
+	 * the setup; 0 without hourly backups
+	 * @param error why its last hourly run was not complete, or an empty string
+	 */
+	public record Setup(String storage, long since, long hour, String error) {
+
+		public Setup {
+			error = shortened(error);
+		}
+
 	}
 
 	/** The project as which a nightly run tries one backup. */

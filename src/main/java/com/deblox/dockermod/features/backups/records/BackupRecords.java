@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -92,6 +93,22 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 
 	public synchronized void change(BackupSubject subject, UnaryOperator<BackupRecord> change) {
 		this.map.put(change.apply(get(subject)));
+	}
+
+	/** Returns the records of the hosts that make backups. */
+	public List<BackupRecord> setups() {
+		return this.map.copy().all().values().stream().filter((last) -> last.setup() != null).toList();
+	}
+
+	/** Returns the projects that have data on a host, from memory. */
+	public List<BackupSubject> withDataOn(NodeName host) {
+		return this.subjects.projects()
+			.stream()
+			.filter((one) -> !isCopy(one.subject()) && new BackupSubjects.Found(one.subject(), host,
+					one.containers().stream().filter((container) -> container.node().equals(host)).toList())
+				.hasData())
+			.map(BackupSubjects.Found::subject)
+			.toList();
 	}
 
 	/** Returns the copies of nightly tries that are not removed yet. */

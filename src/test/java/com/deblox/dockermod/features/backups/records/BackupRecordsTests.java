@@ -59,6 +59,14 @@ class BackupRecordsTests {
 	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
 
 	@Test
+	void projectHasDataOnlyWhereAContainerMountsSome() {
+		add("shop", "a", "a");
+		add("shop", "b", "a", "shop_data");
+		assertThat(recordsAt(0).withDataOn(new NodeName("a"))).isEmpty();
+		assertThat(recordsAt(0).withDataOn(new NodeName("b"))).extracting(BackupSubject::name).containsExactly("shop");
+	}
+
+	@Test
 	void failureIsMissingUntilTheNextCompleteBackupAndKeepsTheLastOne() {
 		add("shop", "a", "a", "shop_data");
 		recordsAt(0).note(SHOP, "");

@@ -1,0 +1,165 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.ClusterNotice;
+import com.deblox.dockermod.cli.connection.ClusterServers;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets up the backups from a laptop: on each server that has them, and on further ones
+ * until the loss of one does no harm. The first server's password and options count for
+ * all.
+ *
+ * @param change applies the options of the command
+ */
+record ServersSetup(BackupServers servers, String location, UnaryOperator<NightlySettings> change) {
+
+	private static final int ENOUGH = 2;
+
+	private static final Map<String, String> OPTIONS = new TreeMap<>(
+			Map.of(NightlySettings.TRY, "--try", NightlySettings.LIVE, "--live", NightlySettings.WEEKS, "--keep-weeks",
+					NightlySettings.HOURLY, "--hourly", NightlySettings.TIME, "--time"));
+
+	int run(@Nullable Path passwordFile, boolean dryRun) {
+		NightlySettings wanted = settings(Map.of(NightlySettings.REPOSITORY, this.location));
+		if (wanted.localFolder().isPresent() && !this.location.matches("(local:)?/.*")) {
+			throw new CommandException(ExitStatus.USAGE, "The folder " + this.location
+					+ " would lie on the servers: write its whole path, as in /srv/backups");
+		}
+		Map<String, String> given = NightlySettings.toSend(this.location, passwordFile, command().environment());
+		Map<SetupServer, Map<String, String>> known = logIn();
+		List<SetupServer> chosen = choose(known);
+		List<String> arguments = arguments(settings(known.getOrDefault(chosen.getFirst(), Map.of())));
+		if (!given.isEmpty()) {
+			output().say("The servers " + (dryRun ? "would store " : "store ") + String.join(", ", given.keySet())
+					+ " from this machine.");
+		}
+		for (SetupServer server : chosen) {
+			SetupServer.Result preview = server.run(Stream.concat(arguments.stream(), Stream.of("--dry-run")).toList(),
+					given);
+			if (!preview.succeeded()) {
+				throw new CommandException(ExitStatus.FAILED, preview.text() + "\nNothing has changed.");
+			}
+			if (dryRun) {
+				output().say(preview.text());
+			}
+		}
+		if (!dryRun) {
+			awaitAccess(chosen, new Storage(wanted).sshArguments());
+			setUp(chosen, arguments, given);
+			if (wanted.localFolder().isPresent() && chosen.size() > 1) {
+				output().say(
+						"Unless they share that folder, each has a repository of its own, and 'dockermod --node ssh://USER@HOST backups run' fills only that of one.");
+			}
+		}
+		if (chosen.size() < Math.min(ENOUGH, new ClusterObjects(command().node()).usableHosts().size())) {
+			throw new CommandException(ExitStatus.PARTIAL, "This command reaches only " + chosen.getFirst()
+					+ ", whose loss would end the backups: add a server to the context with 'dockermod --node ssh://USER@HOST context NAME', and repeat the setup in that context");
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	/** Returns the settings of each host, which can have several logins. */
+	private Map<SetupServer, Map<String, String>> logIn() {
+		Map<SetupServer, Map<String, String>> known = new LinkedHashMap<>();
+		Set<String> hosts = new HashSet<>();
+		new ClusterServers(command())
+			.living((silent) -> output().warning(silent + " does not answer. If it comes back, repeat the setup."))
+			.forEachOrdered((one) -> {
+				try (NodeClient node = one.connect()) {
+					if (hosts.add(new NightlyClient(() -> node).requireHost())) {
+						SetupServer server = SetupServer.logIn(one);
+						known.put(server, server.readSettings(this.servers.file()));
+					}
+				}
+			});
+		return known;
+	}
+
+	/** A server that has this repository comes first, because it knows the password. */
+	private List<SetupServer> choose(Map<SetupServer, Map<String, String>> known) {
+		return known.entrySet()
+			.stream()
+			.sorted(Map.Entry.comparingByValue(Comparator
+				.comparing((Map<String, String> one) -> !this.location.equals(one.get(NightlySettings.REPOSITORY)))
+				.thenComparing(Map::isEmpty)))
+			.limit(Math.max(ENOUGH, known.values().stream().filter((one) -> !one.isEmpty()).count()))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	private List<String> arguments(NightlySettings settings) {
+		List<String> words = new ArrayList<>(List.of("backups", "setup", this.location));
+		OPTIONS.forEach((name, option) -> Optional.ofNullable(settings.variables().get(name))
+			.ifPresent((value) -> words.add(option + "=" + value)));
+		return this.servers.withDirectory(words);
+	}
+
+	/** Names the keys of all servers at once. At a terminal, it waits for the user. */
+	private void awaitAccess(List<SetupServer> chosen, List<String> sftp) {
+		while (!sftp.isEmpty()) {
+			List<SetupServer.Refusal> refusals = chosen.stream().flatMap((one) -> one.trySftp(sftp).stream()).toList();
+			if (refusals.isEmpty()) {
+				return;
+			}
+			refusals.forEach((one) -> command().err().printNow(one.reason()));
+			command().err()
+				.printNow(
+						"The storage must accept these keys, as in ~/.ssh/authorized_keys of " + sftp.getLast() + ":");
+			refusals.forEach((one) -> output().say(one.key()));
+			if (!command().environment().terminal()
+					|| !new ClusterNotice(command()).confirms("Have you added them? [y/N] ")) {
+				throw new CommandException(ExitStatus.FAILED,
+						"The servers cannot log in to the storage, so the backups are as before: check its address, add the keys, and repeat the command");
+			}
+		}
+	}
+
+	private void setUp(List<SetupServer> chosen, List<String> arguments, Map<String, String> given) {
+		Map<String, String> variables = given;
+		for (int done = 0; done < chosen.size(); done++) {
+			SetupServer server = chosen.get(done);
+			SetupServer.Result result = server.run(arguments, variables);
+			if (!result.succeeded()) {
+				throw new CommandException((done == 0) ? ExitStatus.FAILED : ExitStatus.PARTIAL,
+						result.text() + "\nThe setup is missing on "
+								+ BackupServers.join(chosen.subList(done, chosen.size()))
+								+ ": fix the error, and repeat the command");
+			}
+			output().say(result.text());
+			if (done == 0) {
+				variables = server.readSettings(this.servers.file());
+			}
+		}
+		output().say("The backups are set up on " + BackupServers.join(chosen) + ".");
+	}
+
+	private NightlySettings settings(Map<String, String> variables) {
+		return this.change.apply(new NightlySettings(this.servers.folder(), variables));
+	}
+
+	private Invocation command() {
+		return this.servers.command();
+	}
+
+	private BackupOutput output() {
+		return new BackupOutput(command().out(), command().err());
+	}
+
+}

@@ -1,0 +1,57 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.util.Map;
+
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.host.NodeService;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@EnabledOnOs(OS.LINUX)
+class BackupTimersTests {
+
+	private final Path home;
+
+	private final BackupTimers timers;
+
+	BackupTimersTests(@TempDir Path home) throws IOException {
+		this.home = home;
+		Files.setPosixFilePermissions(Files.writeString(home.resolve("systemctl"), """
+				#!/bin/sh
+				if [ "$1" = show ]; then echo "${0%/*}"; else echo "$1 $3" >>"$0.log"; fi
+				"""), PosixFilePermissions.fromString("rwx------"));
+		this.timers = new BackupTimers(new NodeService(new CliEnvironment(Map.of("PATH", home.toString()),
+				InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), false,
+				home, Clock.systemUTC())), home);
+	}
+
+	@Test
+	void timeReplacesThatOfThePackage() {
+		assertThat(this.timers.enable(this.home, "04:30", true)).isTrue();
+		assertThat(this.home.resolve("dockermod-nightly.timer.d/time.conf")).content()
+			.endsWith("[Timer]\nOnCalendar=\nOnCalendar=04:30\n");
+		assertThat(this.home.resolve("systemctl.log")).hasContent(
+				"disable dockermod-nightly.timer\nenable dockermod-nightly.timer\nenable dockermod-hourly.timer");
+	}
+
+	@Test
+	void setupWithoutOptionsLeavesTheTimeAndDisableEndsBothTimers() {
+		this.timers.enable(this.home, null, false);
+		this.timers.disable(this.home);
+		assertThat(this.home.resolve("dockermod-nightly.timer.d")).doesNotExist();
+		assertThat(this.home.resolve("systemctl.log")).hasContent(
+				"enable dockermod-nightly.timer\ndisable dockermod-hourly.timer\ndisable dockermod-nightly.timer\ndisable dockermod-hourly.timer");
+	}
+
+}

@@ -1,0 +1,158 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.Slow;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Hourly backups, from the command line to the calls of restic. */
+@Slow
+class HourlyRunTests {
+
+	private static final String HOUR = "backups run --hourly --unless-done";
+
+	private final FakeBackupCluster cluster = new FakeBackupCluster("a");
+
+	private final Path home;
+
+	private final BackupHost host;
+
+	HourlyRunTests(@TempDir Path home) throws IOException {
+		this.home = home;
+		this.cluster.projects.putAll(Map.of("shop", "orders", "wiki", "pages"));
+		this.cluster.unlabelled.add("wiki");
+		this.host = new BackupHost(home);
+		this.host.connect(this.cluster);
+		this.host.run(0, "backups setup fake:storage --try --hourly --time 04:30");
+	}
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void repeatedSetupKeepsItsOptionsAndNamesWhatStaysNightly() {
+		assertThat(this.host.run(0, "backups setup fake:storage"))
+			.contains("The project wiki is saved only at night", "wiki-db-1", "dockermod.backup")
+			.doesNotContain("shop");
+		assertThat(this.host.run(2, "backups setup fake:storage --time 24:00")).contains("as in 04:30");
+		assertThat(this.home.resolve("nightly.env")).content().contains("HOURLY='true'", "TIME='04:30'");
+		this.host.run(0, "backups setup " + this.home + " --hourly=false");
+		this.host.run(0, "backups disable");
+		assertThat(this.cluster.setups).endsWith("{\"hourly\":true,\"storage\":\"\"}",
+				"{\"hourly\":false,\"storage\":\"a\"}", "{\"disabled\":true}");
+	}
+
+	@Test
+	void hourStopsNothingAndSkipsTrialsAndUpkeep() throws IOException {
+		assertThat(this.host.run(0, HOUR)).contains("wiki is saved only at night");
+		assertThat(this.cluster.steps).containsExactly("save shop", "confirm shop");
+		assertThat(this.cluster.node.requests).filteredOn((one) -> one.startsWith("POST /cluster/backups?"))
+			.containsExactly("POST /cluster/backups?empty=true");
+		assertThat(this.host.resticCalls()).noneMatch((call) -> call.matches("(forget|prune|check).*"));
+		assertThat(this.cluster.nights).isEmpty();
+		assertThat(this.cluster.setups).endsWith("{\"hourError\":\"\"}");
+	}
+
+	@Test
+	void hourPassesForThatOfASecondHostButNeverForTheNight() {
+		this.host.run(0, HOUR);
+		assertThat(this.host.run(0, HOUR)).contains("has just saved everything");
+		this.host.run(0, "backups run --unless-done");
+		assertThat(runsOf("shop")).containsExactly("hourly,-", "nightly,worked");
+	}
+
+	@Test
+	void hourLeavesOutABusyProjectAndOneThatAwaitsItsRestore() {
+		this.cluster.projects.put("blog", "empty");
+		this.cluster.awaited.add("blog");
+		this.cluster.changing.add("shop");
+		this.host.run(4, HOUR);
+		assertThat(this.cluster.steps).isEmpty();
+		assertThat(this.cluster.setups.getLast()).contains("shop is busy", "blog waits for its restore");
+	}
+
+	@Test
+	void hourLeavesOutAndReportsASlowProject() {
+		this.cluster.isDown = (request) -> {
+			if (request.equals("POST /cluster/backups")) {
+				this.host.nextNight();
+			}
+			return false;
+		};
+		this.host.run(0, HOUR);
+		this.host.nextNight();
+		this.host.run(4, HOUR);
+		assertThat(this.cluster.steps).containsOnlyOnce("save shop");
+		assertThat(this.cluster.setups.getLast()).contains("more than 10 minutes");
+	}
+
+	@Test
+	void nightForgetsOldHoursExceptThoseOfAProjectWithoutALaterBackup() {
+		this.cluster.unlabelled.clear();
+		this.host.run(0, HOUR);
+		this.cluster.projects.remove("wiki");
+		this.host.nextNight();
+		this.host.nextNight();
+		this.host.run(0, HOUR);
+		assertThat(runsOf("shop")).hasSize(2);
+		this.host.run(0, "backups run");
+		assertThat(runsOf("shop")).containsExactly("hourly,-", "nightly,worked");
+		assertThat(runsOf("wiki")).containsExactly("hourly,-");
+	}
+
+	@Test
+	void restoreTakesTheLastHourAndTheNightOfWhatNeedsAStop() {
+		this.host.run(0, "backups run");
+		this.host.nextNight();
+		this.cluster.projects.putAll(Map.of("shop", "new orders", "wiki", "new pages"));
+		this.cluster.secret = "new";
+		this.host.run(0, HOUR);
+		try (FakeBackupCluster next = new FakeBackupCluster("b")) {
+			this.host.connect(next);
+			assertThat(this.host.run(0, "cluster restore fake:storage")).contains("--try --hourly --time=04:30");
+			assertThat(next.projects).isEqualTo(Map.of("shop", "new orders", "wiki", "pages"));
+			assertThat(next.secret).isEqualTo("new");
+		}
+	}
+
+	@Test
+	void failedHourIsNoFailedNight() throws IOException {
+		Files.createFile(this.home.resolve("fails-snapshots"));
+		this.host.run(1, HOUR);
+		assertThat(this.cluster.setups.getLast()).contains("the storage refuses");
+		assertThat(this.cluster.nights).isEmpty();
+	}
+
+	@Test
+	void olderNodeGetsNoReportThatItWouldTakeForANight() {
+		this.cluster.node.json("/cluster/backups/nightly", "{\"cluster\": \"of-a\"}");
+		this.cluster.node.requests.clear();
+		assertThat(this.host.run(1, "backups setup fake:storage")).contains("upgrade it first");
+		this.host.run(0, HOUR);
+		assertThat(this.cluster.node.requests).noneMatch((one) -> one.contains("/report"));
+	}
+
+	@Test
+	void oldResticIsRefusedByASetupAndGoesOnWhereItWorks() throws IOException {
+		this.host.env.put("VERSION", "0.12.1");
+		assertThat(this.host.run(1, "backups setup fake:storage")).contains("restic 0.12.1", "install 0.14 or later");
+		this.host.run(0, "backups run");
+		Files.createFile(this.home.resolve("fails-snapshots"));
+		assertThat(this.host.run(1, "backups")).contains("the storage refuses", "install 0.14 or later");
+	}
+
+	private List<String> runsOf(String project) {
+		return this.host.run(0, "backups -p " + project + " --format {{.Run}},{{.Try}}").lines().toList();
+	}
+
+}

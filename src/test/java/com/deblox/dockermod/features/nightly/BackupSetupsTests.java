@@ -1,0 +1,103 @@
+package com.deblox.dockermod.features.nightly;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.features.backups.records.BackupRecord;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
+
+class BackupSetupsTests {
+
+	private final BackupRecords records = spy(
+			new BackupRecords(new MemoryMap<BackupRecord>().map, mock(), null, Released.CLOCK));
+
+	private final Nodes nodes = mock();
+
+	private final Node first = mock();
+
+	private final Node second = mock();
+
+	BackupSetupsTests() {
+		given(this.first.name()).willReturn(new NodeName("a"));
+		given(this.second.name()).willReturn(new NodeName("b"));
+		given(this.nodes.all()).willReturn(List.of(this.first, this.second));
+		willReturn(List.of(new BackupSubject("project", "shop", "", ""))).given(this.records)
+			.withDataOn(new NodeName("a"));
+		new NightlyBackups(this.records, this.nodes, Released.CLOCK).expect(true);
+	}
+
+	@Test
+	void threeHoursWithoutACompleteRunAreAProblem() {
+		report(0, "a", "hourly", true);
+		report(1, "a", "hourError", "");
+		report(2, "a", "hourError", "no storage");
+		report(3, "a", "hourly", true);
+		assertThat(at(3).problems()).isEmpty();
+		assertThat(at(4).problems()).extracting(Problem::output).containsExactly("no storage");
+		report(4, "a", "hourError", "");
+		assertThat(at(6).problems()).isEmpty();
+		report(6, "a", "hourly", false);
+		report(7, "a", "hourError", "");
+		assertThat(at(20).problems()).isEmpty();
+	}
+
+	@Test
+	void lostHostIsOverdueUnlessAnotherGoesOn() {
+		report(0, "a", "hourly", true);
+		given(this.first.isLost()).willReturn(true);
+		assertThat(at(3).problems()).extracting(Problem::kind).containsExactly(Problem.Kind.BACKUP_OVERDUE);
+		report(3, "b", "hourly", true);
+		assertThat(at(4).problems()).isEmpty();
+	}
+
+	@Test
+	void projectIsAtRiskWhileItsHostHasTheOnlyRepository() {
+		report(0, "a", "storage", "a");
+		report(0, "b", "storage", "a");
+		assertThat(at(0).problems()).extracting(Problem::name).containsExactly("shop");
+		report(1, "b", "storage", "b");
+		assertThat(at(1).problems()).isEmpty();
+		given(this.second.isLost()).willReturn(true);
+		assertThat(at(1).problems()).extracting(Problem::kind).containsExactly(Problem.Kind.BACKUP_AT_RISK);
+		report(2, "a", "storage", "");
+		assertThat(at(2).problems()).isEmpty();
+	}
+
+	@Test
+	void repositoryThatNobodyFillsProtectsNothing() {
+		report(0, "b", "storage", "");
+		report(48, "a", "storage", "a");
+		assertThat(at(48).problems()).hasSize(1);
+		report(48, "b", "storage", "");
+		assertThat(at(48).problems()).isEmpty();
+		report(48, "b", "disabled", true);
+		assertThat(at(48).problems()).hasSize(1);
+	}
+
+	private void report(int hour, String host, String field, Object value) {
+		given(this.nodes.self()).willReturn(new NodeName(host));
+		at(hour).report(JsonMapper.shared().valueToTree(Map.of(field, value)));
+	}
+
+	private BackupSetups at(int hour) {
+		return new BackupSetups(this.records, this.nodes, Clock.offset(Released.CLOCK, Duration.ofHours(hour)));
+	}
+
+}
