@@ -30,15 +30,18 @@ import tools.jackson.databind.json.JsonMapper;
  * host has no route into them.
  *
  * @param ranges where to look
+ * @param spreadRanges where the cluster looks for the subnets of spread networks
  * @param routes the kernel's table of IPv4 routes
  */
-public record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
+public record FreeSubnets(Engine daemon, List<Subnet> ranges, List<Subnet> spreadRanges, Path routes) {
 
 	private static final Logger logger = LoggerFactory.getLogger(FreeSubnets.class);
 
 	private static final Pattern BLANKS = Pattern.compile("\\s+");
 
 	private static final int DESTINATION = 1;
+
+	private static final int GATEWAY = 2;
 
 	private static final int MASK = 7;
 
@@ -96,6 +99,15 @@ public record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 		}
 	}
 
+	/**
+	 * Like the default route, such a route through a gateway does not tell which
+	 * addresses are in use.
+	 */
+	private boolean isWide(Subnet route) {
+		return Stream.concat(this.ranges.stream(), this.spreadRanges.stream())
+			.anyMatch((range) -> route.contains(range) && !route.equals(range));
+	}
+
 	/** Each line has the destination and its mask in the CPU's byte order. */
 	private List<Subnet> ofRoutes() {
 		List<Subnet> subnets = new ArrayList<>();
@@ -108,7 +120,10 @@ public record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 				if (length > 0 && !DockerBridges.isBridge(fields.getFirst())) {
 					int destination = Integer
 						.reverseBytes(Integer.parseUnsignedInt(fields.get(DESTINATION), HEXADECIMAL));
-					subnets.add(new Subnet(Integer.toUnsignedLong(destination), length));
+					Subnet route = new Subnet(Integer.toUnsignedLong(destination), length);
+					if (Integer.parseUnsignedInt(fields.get(GATEWAY), HEXADECIMAL) == 0 || !isWide(route)) {
+						subnets.add(route);
+					}
 				}
 			}
 		}

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Nodes;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -22,8 +23,8 @@ class NetworksConfiguration {
 	}
 
 	@Bean
-	FreeSubnets freeSubnets(DockerEngine daemon, NetworksProperties properties) {
-		return new FreeSubnets(daemon, properties.ranges(), Path.of("/proc/net/route"));
+	FreeSubnets freeSubnets(DockerEngine daemon, NetworksProperties properties, OverlayProperties overlays) {
+		return new FreeSubnets(daemon, properties.ranges(), overlays.ranges(), Path.of("/proc/net/route"));
 	}
 
 	@Bean

@@ -183,8 +183,14 @@ public final class OverlayPlanner {
 			.limit(4096)
 			.toList();
 		if (free.isEmpty()) {
-			throw new EngineException(ErrorCode.CONFLICT, null, "Networks and routes of the hosts use all of " + ranges
-					+ ": remove networks with 'docker network prune', or set dockermod.overlay.subnets");
+			String fix = taken.stream()
+				.filter((subnet) -> ranges.stream().allMatch(subnet::contains))
+				.findFirst()
+				.map((subnet) -> "one of them is " + subnet
+						+ ", so set dockermod.overlay.subnets to a range outside it on all nodes")
+				.orElse("remove networks with 'docker network prune', or set dockermod.overlay.subnets");
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"Networks and routes of the hosts use all of " + ranges + ": " + fix);
 		}
 		return free.get(random % free.size());
 	}

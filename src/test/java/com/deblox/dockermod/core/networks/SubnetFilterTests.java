@@ -151,13 +151,25 @@ class SubnetFilterTests {
 		assertThat((parsed != null) ? parsed.toString() : null).isEqualTo(subnet);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "0000000A, 0100000A, 000000FF, ''", "00000080, 0100000A, 00000080, ''",
+			"0000000A, 00000000, 000000FF, 10.0.0.0/8", "0000D00A, 0100000A, 0000F0FF, 10.208.0.0/12",
+			"0000D10A, 0100000A, 0000FFFF, 10.209.0.0/16" })
+	void takenLeavesOutOnlyAWideRouteThroughAGateway(String destination, String gateway, String mask, String taken)
+			throws IOException {
+		FreeSubnets free = free("Iface\neth1 %s %s 0003 0 0 0 %s 0 0 0".formatted(destination, gateway, mask),
+				"198.18.0.0/15");
+		assertThat(free.taken(List.of(), Requests.post("networks", "create"))).hasToString("[" + taken + "]");
+	}
+
 	private Engine engine(String routes, String... ranges) throws IOException {
 		return new SubnetFilter(free(routes, ranges)).before(this.daemon);
 	}
 
 	private FreeSubnets free(String routes, String... ranges) throws IOException {
 		Path file = Files.writeString(this.folder.resolve("route"), routes);
-		return new FreeSubnets(this.daemon, new NetworksProperties(List.of(ranges)).ranges(), file);
+		return new FreeSubnets(this.daemon, new NetworksProperties(List.of(ranges)).ranges(),
+				new OverlayProperties(List.of("10.208.0.0/12"), true).ranges(), file);
 	}
 
 	private static EngineResponse create(Engine engine, String spec) {
