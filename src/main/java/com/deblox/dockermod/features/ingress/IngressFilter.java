@@ -29,7 +29,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.features.ingress.probes.UfwRules;
+import com.deblox.dockermod.features.ingress.probes.InputRules;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -104,7 +104,7 @@ public final class IngressFilter implements EngineFilter {
 		Set<String> closed = new HashSet<>(PortProbe.failures(addresses).keySet());
 		if (this.store.isOwnHost()) {
 			Provenance.INGRESS_PORTS.stream()
-				.filter(UfwRules.read()::closes)
+				.filter(InputRules.read()::closes)
 				.forEach((port) -> closed.add(this.nodes.self() + ":" + port));
 		}
 		return closed;

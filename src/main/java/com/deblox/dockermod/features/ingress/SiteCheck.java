@@ -76,16 +76,15 @@ public final class SiteCheck implements Check {
 
 	/** Behind a load balancer, a firewall may rightly admit nobody else. */
 	private List<Finding> firewallsIn(List<View> views, UnaryOperator<String> prefix) {
-		return !this.store.trusted().all().isEmpty() ? List.of()
-				: this.sites.serving()
-					.map(IngressEntry.Report::node)
-					.flatMap((host) -> Provenance.INGRESS_PORTS.stream()
-						.flatMap((port) -> findClosed(host, port, views).stream())
-						.limit(1)
-						.map((what) -> Finding.warning(NAME, host, prefix.apply(host) + what,
-								"Visitors may not reach its sites.",
-								"open TCP ports 80 and 443 in its firewall, as with 'ufw allow 80,443/tcp'")))
-					.toList();
+		return !this.store.trusted().all().isEmpty() ? List.of() : this.sites.serving()
+			.map(IngressEntry.Report::node)
+			.flatMap((host) -> Provenance.INGRESS_PORTS.stream()
+				.flatMap((port) -> findClosed(host, port, views).stream())
+				.limit(1)
+				.map((what) -> Finding.warning(NAME, host, prefix.apply(host) + what,
+						"Visitors may not reach its sites.",
+						"open TCP ports 80 and 443 in its firewall, as with 'ufw allow 80,443/tcp', or with 'iptables -I INPUT -p tcp -m multiport --dports 80,443 -j ACCEPT' and the same in its saved rules")))
+			.toList();
 	}
 
 	private static Optional<String> findClosed(String host, int port, List<View> views) {
@@ -94,7 +93,7 @@ public final class SiteCheck implements Check {
 			.map(View::node)
 			.toList();
 		if (refused.contains(host)) {
-			return Optional.of("ufw has no rule for its port " + port);
+			return Optional.of("its firewall has no rule for its port " + port);
 		}
 		boolean isClosed = !refused.isEmpty()
 				&& views.stream().allMatch((view) -> view.node().equals(host) || refused.contains(view.node()));
