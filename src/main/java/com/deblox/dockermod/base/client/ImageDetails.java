@@ -97,6 +97,11 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 		return architecture.isEmpty() ? null : this.json.path("Os").asString("") + "/" + architecture;
 	}
 
+	/** Returns the variant of its architecture, such as {@code v7}, or an empty text. */
+	public String variant() {
+		return this.json.path("Variant").asString("");
+	}
+
 	public List<String> tags() {
 		return new ImageSummary(this.json).tags();
 	}

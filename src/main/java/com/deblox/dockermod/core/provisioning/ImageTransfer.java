@@ -126,7 +126,9 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			return null;
 		}
 		if (original.isPartial()) {
-			return pull(original);
+			List<String> whole = original.wholePlatforms();
+			return pull(original, (original.platform() == null && whole.size() == 1) ? whole.getFirst() : null,
+					"the containerd image store has not kept all its layers");
 		}
 		List<String> present = present(original.layers());
 		String failure = transfer(original, present);
@@ -160,22 +162,23 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	}
 
 	/** Pulls what the source cannot send. A digest means exactly the same image. */
-	private @Nullable String pull(ImageDetails original) {
+	private @Nullable String pull(ImageDetails original, @Nullable String platform, String reason) {
 		String error = "it has no name in a registry";
 		for (String digest : original.digests().filter((name) -> !ImageReference.isPrivate(name)).toList()) {
-			EngineRequest pull = request("POST", DockerPath.of("images", "create").with("fromImage", digest));
+			EngineRequest pull = request("POST",
+					DockerPath.of("images", "create").with("fromImage", digest).with("platform", platform));
 			try (EngineResponse pulled = this.target
 				.execute(this.login.apply(pull.withStreaming(StreamOptions.ANSWER)))) {
 				error = pulled.isError() ? message(pulled)
 						: PullResponse.read(new MonitoredStream(pulled.body(), false)).error();
 			}
 			String copy = idOnTarget(digest);
-			if (copy != null) {
+			// the target can have the same digest for another platform
+			if (copy != null && (platform == null || error == null)) {
 				return tag(original.id(), copy);
 			}
 		}
-		return "the containerd image store has not kept all its layers, and a pull failed (" + error
-				+ "): pull the image on all nodes, or build it again";
+		return reason + ", and a pull failed (" + error + "): pull the image on all nodes, or build it again";
 	}
 
 	private @Nullable String transfer(ImageDetails original, List<String> present) {
@@ -186,8 +189,22 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			.withHeader(ImageExportFilter.TARGET, this.targetName.value());
 		try (EngineResponse saved = this.source
 			.execute(present.isEmpty() ? save : save.withHeader(ImageTagFilter.WITHOUT, String.join(",", present)))) {
-			return saved.isError() ? message(saved) : load(saved, original, present);
+			return saved.isError() ? pullUnsaved(original, saved) : load(saved, original, present);
 		}
+	}
+
+	/**
+	 * The containerd store cannot save an image that it has pulled only for another
+	 * platform than its own.
+	 */
+	private @Nullable String pullUnsaved(ImageDetails original, EngineResponse refusal) {
+		String platform = original.platform();
+		if (platform == null || (refusal.status() != 404 && refusal.status() != 500)
+				|| original.digests().allMatch(ImageReference::isPrivate)) {
+			return message(refusal);
+		}
+		return pull(original, platform + (original.variant().isEmpty() ? "" : "/" + original.variant()),
+				message(refusal));
 	}
 
 	/** Returns the digests of the lowest layers, as far as the target has them. */

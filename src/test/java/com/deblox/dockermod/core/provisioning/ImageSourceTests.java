@@ -125,6 +125,40 @@ class ImageSourceTests {
 		assertThat(sources()).containsExactly(RoutingCluster.A);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	void createWhenTheSourceCannotSaveAnotherPlatformPullsItsDigest(boolean isInRegistry) {
+		ObjectNode image = DaemonSamples.image("29-containerd");
+		String digest = image.at("/RepoDigests/0").asString();
+		FakeDocker source = this.cluster.dockerC;
+		source.engine()
+			.answers((request) -> request.path().toString().endsWith("/get")
+					? EngineResponse.error(source.node(), 404, "content digest not found")
+					: request.path().equals(ImageDetails.withManifests(IMAGE))
+							? EngineResponse.json(source.node(), image) : source.execute(request));
+		FakeDocker target = this.cluster.dockerB;
+		target.engine().answers((request) -> {
+			if (digest.equals(request.path().parameter("fromImage"))) {
+				return (isInRegistry && "linux/amd64".equals(request.path().parameter("platform")))
+						? EngineResponse.json(target.node(), Map.of())
+						: EngineResponse.error(target.node(), 404, "no such manifest");
+			}
+			if (request.path().segments().getLast().equals("tag")) {
+				target.images.add(IMAGE);
+				return EngineResponse.json(target.node(), Map.of());
+			}
+			return request.path().equals(ImageDetails.withManifests(digest)) ? EngineResponse.json(target.node(), image)
+					: target.execute(request);
+		});
+		NodeResponse created = createOnB();
+		if (isInRegistry) {
+			assertThat(created.status()).isEqualTo(201);
+		}
+		else {
+			assertThat(created.errorMessage()).contains("content digest not found", "no such manifest");
+		}
+	}
+
 	/** Only the first host is amd64, and has the image for that platform. */
 	private void mixPlatforms() {
 		for (FakeDocker docker : this.cluster.dockers()) {
