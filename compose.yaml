@@ -9,6 +9,8 @@ services:
     # a node needs up to 10 s to finish its requests
     stop_grace_period: 15s
     init: false
+    # about the weight of twenty containers, so that busy ones do not starve the node
+    cpu_shares: 52000
     # the node does not run as root: it gets access to the daemon's socket through the group (`stat -Lc %g
     # /var/run/docker.sock`)
     group_add:
