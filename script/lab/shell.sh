@@ -11,7 +11,7 @@ shell_on() {
   # shellcheck disable=SC2064 # it is known now
   trap "rmdir '$room'" EXIT
   nsenter --net="$(netns_file "$host")" unshare --mount --uts --pid --fork --kill-child --mount-proc \
-    env -i PATH="$room/bin:$PATH" HOME="$room/home" TERM="${TERM-dumb}" LANG=C.UTF-8 DOCKERMOD_LAB="$LAB" \
+    env -i PATH="$room/bin:$PATH" HOME="$room/home" XDG_CACHE_HOME=/dev/null TERM="${TERM-dumb}" LANG=C.UTF-8 DOCKERMOD_LAB="$LAB" \
     bash -euc "source '$CLONE/script/lab/basics.sh'; source '$CLONE/script/lab/settings.sh'
       $(declare -f furnish); furnish $host $room; cd ~; exec \"\$@\"" bash "$@"
 }

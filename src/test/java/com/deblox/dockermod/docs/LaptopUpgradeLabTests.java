@@ -23,7 +23,7 @@ class LaptopUpgradeLabTests extends AbstractUpgradeLabTests {
 	private static final String LAPTOP = """
 			set -ex
 			cd "$0"; mkdir -p .docker shop; cp -P ~/.docker/cli-plugins .docker
-			export HOME=$0 JAVA_HOME=$1; unset DOCKER_HOST
+			export HOME=$0 XDG_CACHE_HOME=/dev/null JAVA_HOME=$1; unset DOCKER_HOST
 			printf '%s\\n' "IdentityFile $0/id" 'StrictHostKeyChecking no' 'UserKnownHostsFile /dev/null' 'LogLevel ERROR' >/etc/ssh/ssh_config
 			deploy() {
 			  echo "$2" >shop/page

@@ -12,6 +12,7 @@ import com.deblox.dockermod.server.rest.ApiController;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 
@@ -24,10 +25,19 @@ class CommandController implements AutoCloseable {
 
 	private static final String OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Ddockermod.command=true";
 
+	/**
+	 * The options are those of the package. An older Java must get far enough to say that
+	 * it is too old.
+	 */
 	private static final String UNIX = """
 			#!/bin/sh
 			case ${LC_CTYPE:-${LANG:-C}} in C | POSIX) export LC_CTYPE=C.UTF-8 ;; esac
-			exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" OPTIONS -jar "$0" "${@:---help}"
+			java=${JAVA_HOME:+$JAVA_HOME/bin/}java jar=$0 faster=-Xshare:auto
+			options='OPTIONS -XX:+IgnoreUnrecognizedVMOptions -Xss512k -XX:-UsePerfData -Xlog:disable
+			  -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-AOTAdapterCaching'
+			FUNCTIONS
+			use_cache copy $options 2>/dev/null
+			exec "$java" $options "$faster" -jar "$jar" "${@:---help}"
 			""";
 
 	private static final String WINDOWS = """
@@ -45,7 +55,8 @@ class CommandController implements AutoCloseable {
 
 	@GetMapping("/cluster/command/dockermod")
 	void forUnix(HttpServletResponse response) throws IOException {
-		send(UNIX, response);
+		send(UNIX.replace("FUNCTIONS",
+				new ClassPathResource("command-cache.sh").getContentAsString(StandardCharsets.US_ASCII)), response);
 	}
 
 	@GetMapping("/cluster/command/dockermod.cmd")

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -30,10 +31,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** A laptop's contexts and its downloaded command, with a whole node without a daemon. */
 @Slow
@@ -130,8 +133,8 @@ class ContextsTests {
 			.redirectErrorStream(true);
 		shell.environment().clear();
 		shell.environment()
-			.putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", folder.toString(), "JAVA_HOME",
-					System.getProperty("java.home"), "DOCKERMOD_NODE", plain, "DOCKERMOD_TOKEN", ADMIN));
+			.putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", folder.toString(), "XDG_CACHE_HOME", "/dev/null",
+					"JAVA_HOME", System.getProperty("java.home"), "DOCKERMOD_NODE", plain, "DOCKERMOD_TOKEN", ADMIN));
 		ProgramRun run = ProgramRun.of(shell, "", Duration.ofMinutes(4));
 		assertThat(run.succeeded()).as(run.text()).isTrue();
 		CommandResult verified = CommandResult.with(Map.of("DOCKERMOD_NODE", plain), false, "backup", "--verify",
@@ -139,6 +142,37 @@ class ContextsTests {
 		assertThat(run.text())
 			.contains("DockerMod " + ProgramVersion.current(), "\nnode1 ", verified.out().replace(folder + "/", ""))
 			.doesNotContain("NoClassDefFoundError");
+	}
+
+	@Test
+	void downloadedCommandMakesItsCacheAndUsesItOnlyWhileItFits(@TempDir Path home) throws IOException {
+		Path command = Files.copy(downloaded, home.resolve("dockermod"));
+		assertThat(usesCache(command, "")).isFalse();
+		Path cache = await().atMost(Duration.ofMinutes(5)).ignoreExceptions().until(() -> {
+			try (Stream<Path> caches = Files.list(home.resolve("my cache/dockermod"))) {
+				return caches.findFirst().orElseThrow();
+			}
+		}, (found) -> Files.exists(found.resolve("files")));
+		assertThat(usesCache(command, "")).isTrue();
+		Path aside = Files.move(cache.resolve("jar"), home.resolve("aside"));
+		assertThat(usesCache(command, "true")).as("a part is missing").isFalse();
+		Files.move(aside, cache.resolve("jar"));
+		Files.copy(downloaded, command, StandardCopyOption.REPLACE_EXISTING);
+		assertThat(usesCache(command, "true")).as("another download").isFalse();
+	}
+
+	private static boolean usesCache(Path command, String ci) throws IOException {
+		Path log = command.resolveSibling("classes.log");
+		ProcessBuilder shell = new ProcessBuilder("sh", command.toString(), "version");
+		shell.environment().clear();
+		shell.environment()
+			.putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", String.valueOf(command.getParent()), "XDG_CACHE_HOME",
+					command.resolveSibling("my cache").toString(), "JAVA_HOME", System.getProperty("java.home"), "CI",
+					ci, "_JAVA_OPTIONS", "-Xlog:class+load:file=" + log));
+		ProgramRun run = ProgramRun.of(shell, "", Duration.ofMinutes(2));
+		assertThat(run.text()).as(run.errors()).startsWith("DockerMod " + ProgramVersion.current());
+		assertThat(run.errors()).startsWith("Picked up").hasLineCount(1);
+		return Files.readString(log).contains("CliEnvironment source: shared objects file");
 	}
 
 	@Test
