@@ -64,14 +64,14 @@ open_firewalld() {
   zone=$(zone_of "$1") ports=$2
   shift 2
   for address; do
-    add_to_zone "$zone" --add-rich-rule="rule family=ipv4 source address=$address port port=$ports protocol=tcp accept" \
+    change_zone "$zone" --add-rich-rule="rule family=ipv4 source address=$address port port=$ports protocol=tcp accept" \
       --add-rich-rule="rule family=ipv4 source address=$address port port=5702-5703 protocol=udp accept" || return
   done
-  add_to_zone trusted --add-interface=dmwg
+  change_zone trusted --add-interface=dmwg
 }
 
 open_ingress_firewalld() {
-  add_to_zone "$(zone_of "$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')")" --add-port=80/tcp --add-port=443/tcp
+  change_zone "$(zone_of "$(default_interface)")" --add-port=80/tcp --add-port=443/tcp
 }
 
 zone_of() {
@@ -80,8 +80,60 @@ zone_of() {
 }
 
 # A reload would drop the rules that are not permanent.
-add_to_zone() {
+change_zone() {
   firewall-cmd --zone "$@" && firewall-cmd --permanent --zone "$@"
+}
+
+# close_firewall TCP-PORTS [ADDRESS] removes our rules for one server, or else for all.
+close_firewall() {
+  own_ufw_rules | grep -F " ${2:+from $2 }" | while read -r rule; do
+    # shellcheck disable=SC2086 # a rule has several words
+    ufw delete $rule </dev/null || exit
+  done || return
+  firewall-cmd --state >/dev/null 2>&1 || return 0
+  firewall-cmd --list-all-zones | awk '/^[^ \t]/ { zone = $1 } $1 == "rule" { print zone, $0 }' | grep -F "address=\"${2:+$2\"}" |
+    grep -E "rule family=.ipv4. source address=.[0-9.]*. port port=.($1|5702-5703). protocol=.(tcp|udp). accept$" | while read -r zone rule; do
+    change_zone "$zone" --remove-rich-rule="$rule" </dev/null || exit
+  done || return
+  [ -n "$2" ] || [ "$(zone_of dmwg)" != trusted ] || change_zone trusted --remove-interface=dmwg
+}
+
+# Alone, the server must not write to the repository of the cluster.
+leave_cluster() {
+  ! systemctl --quiet is-enabled dockermod-nightly.timer || systemctl disable --now dockermod-nightly.timer || return
+  dockermod cluster leave
+}
+
+unregister_node() {
+  node unregister "$1" 2>&1
+}
+
+# forget_member ADDRESS MEMBER... restarts the node, which would otherwise keep the address, and write it again.
+forget_member() {
+  systemctl stop dockermod || return
+  replace_member "$@"
+  replaced=$?
+  start_node start && return "$replaced"
+}
+
+# The address may be the only one that the settings have, so the remaining members take its place.
+replace_member() {
+  gone=$(echo "$1" | sed 's/\./\\./g') settings=/etc/dockermod/cluster.yaml remembered=/var/cache/dockermod/members
+  shift
+  [ ! -e "$remembered" ] || sed -i "/^$gone:/d" "$remembered" || return
+  grep -q "^      - \"$gone:" "$settings" || return 0
+  for member; do
+    grep -qF -e "- \"$member\"" "$settings" || sed -i "s/^    addresses:$/&\n      - \"$member\"/" "$settings" || return
+  done
+  sed -i "/^      - \"$gone:/d" "$settings"
+}
+
+# After this, doctor also names each host that cannot have such a network. A cluster that runs projects may need none.
+try_spread_network() {
+  [ -z "$(node ps --all --quiet --filter label=com.docker.compose.project)" ] || return 0
+  set -- timeout 300 docker --host unix:///run/dockermod/docker.sock network
+  "$@" rm dockermod-install-trial >/dev/null 2>&1
+  "$@" create --label dockermod.placement=spread dockermod-install-trial >/dev/null && "$@" rm dockermod-install-trial
 }
 
 # join_cluster INVITATION OPTION...

@@ -25,6 +25,11 @@ touches_docker() {
     grep -Eq '^(Inst|Remv|Conf) (docker\.io|docker-ce|containerd|containerd\.io|moby-engine) '
 }
 
+# quote NAME TEXT makes one fact of a program's last words.
+quote() {
+  printf '%s=%s\n' "$1" "$(printf '%s\n' "$2" | tail -n 4 | tr '\n' ' ')"
+}
+
 # facts LOGIN
 facts() {
   echo "name=$(uname -n)"
@@ -40,7 +45,19 @@ facts() {
   network_facts
   node_facts
   docker_facts
+  missing_tools | sed 's/^/lacks=/'
+  restic version | awk '{ print "restic=" $2 }'
   [ -e /etc/dockermod/cluster.yaml ] || package_facts
+} 2>/dev/null
+
+# The facts for "dockermod cluster remove".
+member_facts() {
+  echo "name=$(uname -n)"
+  network_facts
+  node_facts
+  ! systemctl --quiet is-enabled dockermod-nightly.timer || echo backup=yes
+  sed -n 's/^      - "\(.*\):[0-9]*"$/lists=\1/p' /etc/dockermod/cluster.yaml
+  sed -n 's/^\([0-9.]*\):.*/lists=\1/p' /var/cache/dockermod/members || true
 } 2>/dev/null
 
 # apt goes on if the command is interrupted, and a new server can run its own upgrade. All other facts depend on their end.
@@ -53,6 +70,9 @@ dpkg_facts() {
 
 network_facts() {
   ip -o -4 address show up scope global | awk '$2 !~ /^(dmwg|dmv|virbr|lx[cd]br)/ { sub("/.*", "", $4); print "address=" $2, $4 }'
+  # A bridge with the default route is the server's own way out.
+  ip -d -o link show | awk -v uplink="$(default_interface)" '{ name = $2; sub("[:@].*", "", name) }
+    /\\ +(tun|wireguard|ovpn|ovpn-dco|gre|gretap|ipip|sit|vti|xfrm|vxlan|geneve) / || (/\\ +bridge / && name != uplink) { print "virtual=" name }'
   awk '{ print "key=" $2 }' /etc/ssh/ssh_host_ed25519_key.pub
   ss -Hltnp | grep -v "pid=$(systemctl show --property MainPID --value dockermod)," |
     awk '{ sub(".*:", "", $4); split($6, program, "\""); print "port." $4 "=" (program[2] ? program[2] : "the kernel") }'
@@ -60,7 +80,17 @@ network_facts() {
     echo firewall=ufw
   elif firewall-cmd --state >/dev/null; then
     echo firewall=firewalld
+    firewall-cmd --list-all-zones | sed -n 's/.* source address="\([0-9.]*\)" port port="5702-5703" .*/admits=\1/p; s/^ *interfaces:.* dmwg.*/opened=yes/p'
   fi
+  own_ufw_rules | sed -n 's/.* from \([0-9.]*\) .* 5702:5703 .*/admits=\1/p; s/.* on br-+ .*/opened=yes/p'
+}
+
+default_interface() {
+  ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p'
+}
+
+own_ufw_rules() {
+  ! has ufw || ufw show added | sed -n "s/^ufw \(.*\) comment 'DockerMod'$/\1/p"
 }
 
 node_facts() {
@@ -74,21 +104,45 @@ node_facts() {
 
 docker_facts() {
   ! has dockerd || echo dockerd=yes
-  echo "docker=$(timeout 60 docker --host unix:///var/run/docker.sock version --format '{{.Server.Version}}')"
-  # The node does not see the plugins in root's home folder.
-  echo "compose=$(docker --config /nonexistent compose version --short)"
+  case $(command -v dockerd || command -v /snap/bin/docker) in /snap/*) echo snap=yes ;; esac
+  if has docker; then
+    set -- timeout 60 docker --host unix:///var/run/docker.sock version --format '{{.Server.Version}}'
+    if answer=$("$@"); then echo "docker=$answer"; else quote docker-error "$("$@" 2>&1)"; fi
+  elif has dockerd; then
+    ! systemctl --quiet is-active docker || dockerd --version | sed -n 's/^Docker version \([^,]*\).*/docker=\1/p'
+  fi
+  # The node looks only in these folders.
+  for folder in /usr/local/lib /usr/local/libexec /usr/lib /usr/libexec; do
+    answer=$("$folder/docker/cli-plugins/docker-compose" version --short) && echo "compose=$answer" && break
+  done
+}
+
+# Prints the packages that the server needs beside Docker's daemon and compose.
+missing_tools() {
+  if has dockerd && ! has docker; then
+    if [ -n "$(version_of docker-ce)" ]; then echo docker-ce-cli; else echo docker-cli; fi
+  fi
+  # Where the kernel has AppArmor, Docker starts no container without its parser.
+  has dockerd || has apparmor_parser || ! grep -q Y /sys/module/apparmor/parameters/enabled || echo apparmor
+  [ -n "$(version_of ca-certificates)" ] || echo ca-certificates
+  for tool in iptables zstd sqlite3 restic; do
+    has "$tool" || echo "$tool"
+  done
 }
 
 package_facts() {
   # A new server has no lists, and its own first update may hold the lock.
   for pause in 5 15 0; do
-    timeout 120 apt-get -qq update >/dev/null && break
+    answer=$(timeout --verbose 120 apt-get -qq update 2>&1) && break
     sleep "$pause"
   done
-  # Where the kernel has AppArmor, Docker starts no container without its parser.
-  for package in docker.io docker-cli docker-buildx docker-compose-plugin docker-compose-v2 docker-compose \
-    ca-certificates iptables zstd sqlite3 restic $(grep -q Y /sys/module/apparmor/parameters/enabled && echo apparmor); do
-    if [ -z "$(version_of "$package")" ] && ! touches_docker "$package"; then
+  # For a mirror that does not answer, apt only warns.
+  quote apt-error "$answer"
+  for package in docker.io docker-cli docker-buildx docker-compose-plugin docker-compose-v2 docker-compose $(missing_tools); do
+    [ -z "$(version_of "$package")" ] || continue
+    if touches_docker "$package"; then
+      echo "restarts-docker=$package"
+    else
       apt-cache policy "$package" | sed -n "/^$package:/,/Candidate/s/^  Candidate: \([0-9]\)/offer.$package=\1/p"
     fi
   done

@@ -133,6 +133,7 @@ final class Subcommands {
 			Subcommand.member("cluster install", Trait.CHANGE), Subcommand.member("cluster invite", Trait.HOST_ONLY),
 			Subcommand.member("cluster join", Trait.HOST_ONLY, Trait.CHANGE),
 			Subcommand.member("cluster leave", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("cluster remove", Trait.CHANGE),
 			Subcommand.member("cluster restore", Trait.HOST_ONLY, Trait.CHANGE),
 			Subcommand.of("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new));
 

@@ -133,7 +133,7 @@ class DockerModCommandTests {
 		CommandResult unknown = CommandResult.at(this.node, "help", "cluster", "fly");
 		assertThat(unknown.status()).isEqualTo(2);
 		assertThat(unknown.err()).isEqualTo(
-				"There is no command 'cluster fly'. The commands are: install, create, join, address, restore, invite, "
+				"There is no command 'cluster fly'. The commands are: install, remove, create, join, address, restore, invite, "
 						+ "leave\n");
 	}
 

@@ -43,6 +43,7 @@ class SubcommandsTests {
 			cluster invite: host-only
 			cluster join: host-only, change unless --dry-run
 			cluster leave: host-only, change unless --dry-run
+			cluster remove: change unless --dry-run
 			cluster restore: host-only, change unless --dry-run
 			cluster:
 			completion:

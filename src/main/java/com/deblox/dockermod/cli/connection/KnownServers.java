@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -55,6 +56,50 @@ public record KnownServers(String cluster, List<String> authorities, List<NodeAd
 							+ ex.getMessage() + "): remove that file, and repeat 'dockermod cluster install'",
 					ex);
 		}
+	}
+
+	/** Returns the logins of a command's context, if it knows any. */
+	public static List<NodeAddress> loginsOf(Invocation command) {
+		DockerContext context = command.options.context(command.environment());
+		KnownServers known = (context != null) ? find(context) : null;
+		return (known != null) ? known.servers : List.of();
+	}
+
+	/** Lets a command's context forget all other servers, also its own. */
+	public static void keepOnly(List<NodeAddress> servers, Invocation command) {
+		DockerContext context = Objects.requireNonNull(command.options.context(command.environment()));
+		DockerFolder folder = Objects.requireNonNull(context.folder());
+		KnownServers known = Objects.requireNonNull(find(context));
+		if (servers.stream().noneMatch(context::isAt)) {
+			folder.writeContext(context.name(), servers.getFirst());
+			command.out().printNow("The context " + context.name() + " now leads to " + servers.getFirst() + ".");
+		}
+		new KnownServers(known.cluster, known.authorities, servers).write(folder, context.name());
+	}
+
+	/** Whether a context leads to no other servers than these. */
+	public static boolean hasOnly(List<NodeAddress> servers, DockerContext context) {
+		KnownServers named = new KnownServers("", List.of(), servers);
+		DockerFolder folder = context.folder();
+		KnownServers before = (folder != null) ? toReplace(folder, context.name()) : null;
+		return named.has(context.address())
+				&& (before == null || !before.has(context.address()) || before.servers.stream().allMatch(named::has));
+	}
+
+	/** Uses each server as a command would, and returns the failures. */
+	public List<String> tryEach(CliEnvironment environment) {
+		List<String> failures = new ArrayList<>();
+		for (NodeAddress server : this.servers) {
+			try (NodeClient node = new NodeClient(server, server.dialer(environment, null, null), null)) {
+				if (!isCluster(node.identify(NodeClient.TIMEOUT))) {
+					failures.add(server + " does not answer for this cluster: run 'dockermod doctor' there");
+				}
+			}
+			catch (CommandException ex) {
+				failures.add(ex.getMessage());
+			}
+		}
+		return failures;
 	}
 
 	/**

@@ -294,9 +294,8 @@ public final class NodeClient implements AutoCloseable {
 	private CommandException unreachable(IOException ex) {
 		String reason = (ex.getMessage() != null) ? ex.getMessage() : ex.getClass().getSimpleName();
 		if (this.address.isSsh()) {
-			return new CommandException(ExitStatus.NO_NODE, "No node answers at " + this.address + " (" + reason
-					+ "): check that you can log in there with ssh, as root or in the group docker, and that 'dockermod nodes' works for that user",
-					ex);
+			return new CommandException(ExitStatus.NO_NODE,
+					"No node answers at " + this.address + " (" + reason + ")" + SshConnection.adviseOn(ex), ex);
 		}
 		Path closed = (this.address.isUnix() && reason.contains("Permission denied"))
 				? Path.of(this.address.uri().getPath()) : this.closedSocket;

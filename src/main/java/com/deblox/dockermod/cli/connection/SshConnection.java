@@ -35,9 +35,14 @@ final class SshConnection implements Connection {
 
 	private static final int MAX_ERRORS = 4096;
 
+	private static final String RESPONSE = "HTTP/";
+
 	private final Process ssh;
 
 	private final CompletableFuture<String> errors;
+
+	/** How many bytes of {@link #RESPONSE} have arrived. */
+	private int matched;
 
 	private SshConnection(Process ssh) {
 		this.ssh = ssh;
@@ -79,6 +84,12 @@ final class SshConnection implements Connection {
 		return words;
 	}
 
+	/** Returns the end of a sentence about a failure. A greeting has its own advice. */
+	static String adviseOn(IOException failure) {
+		return (failure instanceof Greeting) ? ""
+				: ": check that you can log in there with ssh, as root or in the group docker, and that 'dockermod nodes' works for that user";
+	}
+
 	private String readErrors() {
 		try (InputStream in = this.ssh.getErrorStream()) {
 			String text = new String(in.readNBytes(MAX_ERRORS), StandardCharsets.UTF_8);
@@ -105,6 +116,21 @@ final class SshConnection implements Connection {
 		}
 	}
 
+	/**
+	 * Skipping a greeting would not help, because the docker command fails at it, too.
+	 */
+	private void checkStart(byte[] bytes, int offset, int length) throws Greeting {
+		for (int i = 0; i < length && this.matched < RESPONSE.length(); i++) {
+			if (bytes[offset + i] != RESPONSE.charAt(this.matched++)) {
+				throw new Greeting(
+						new String(bytes, offset, Math.min(length, MAX_ERRORS), StandardCharsets.UTF_8).strip()
+							.lines()
+							.findFirst()
+							.orElse(""));
+			}
+		}
+	}
+
 	@Override
 	public InputStream in() {
 		return new FilterInputStream(this.ssh.getInputStream()) {
@@ -115,6 +141,7 @@ final class SshConnection implements Connection {
 				if (read < 0) {
 					checkExit();
 				}
+				checkStart(bytes, offset, read);
 				return read;
 			}
 
@@ -156,10 +183,20 @@ final class SshConnection implements Connection {
 	}
 
 	/** A failure of ssh, or of the docker command behind it. */
-	static final class Failure extends IOException {
+	static class Failure extends IOException {
 
 		Failure(String reason) {
 			super(reason);
+		}
+
+	}
+
+	/** The login prints a text of its own. */
+	private static final class Greeting extends Failure {
+
+		Greeting(String text) {
+			super("its login prints '" + CliJson.printable(text)
+					+ "' in place of the node's response: let the startup files there, such as ~/.bashrc, print only in a terminal");
 		}
 
 	}

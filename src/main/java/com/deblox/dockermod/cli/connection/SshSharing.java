@@ -61,6 +61,14 @@ public final class SshSharing implements AutoCloseable {
 	}
 
 	/**
+	 * Makes the next call log in anew, also if the user's configuration shares the
+	 * connection. Open sessions go on.
+	 */
+	public static void endLogin(Path ssh, List<String> destination) {
+		run(command(ssh, destination), "-Ostop");
+	}
+
+	/**
 	 * Shares the connection with the docker command. That takes no options for ssh, so it
 	 * finds a script first in its {@code PATH}, which adds them.
 	 * @param folder a private folder that exists while the command runs

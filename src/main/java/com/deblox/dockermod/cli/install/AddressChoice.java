@@ -36,6 +36,7 @@ record AddressChoice(List<Facts> servers, Set<String> reached) {
 			return HostAddress.matching(memberAddress(server), all);
 		}
 		List<HostAddress> own = all.stream()
+			.filter((address) -> !isUnwanted(server, address))
 			.filter((address) -> this.servers.stream()
 				.filter((other) -> other.hasAddress(address.address()))
 				.count() == 1)
@@ -45,18 +46,33 @@ record AddressChoice(List<Facts> servers, Set<String> reached) {
 				: own.stream().filter((address) -> this.reached.contains(address.address())).toList();
 	}
 
+	/**
+	 * A tunnel or a bridge can go away, so the user must have chosen it for some server.
+	 */
+	private boolean isUnwanted(Facts server, HostAddress address) {
+		return server.all("virtual").contains(address.networkInterface()) && this.servers.stream()
+			.flatMap((other) -> HostAddress
+				.matching(other.isMember() ? memberAddress(other) : other.destination().networkInterface(),
+						other.addresses())
+				.stream())
+			.noneMatch((chosen) -> chosen.networkInterface().equals(address.networkInterface()));
+	}
+
 	private static String memberAddress(Facts server) {
 		return server.findOwnNode().map(ListedNode::address).orElse(server.get("cluster-address"));
 	}
 
-	private static String explainLack(Facts server) {
+	private String explainLack(Facts server) {
 		String named = server.destination().networkInterface();
 		String addresses = HostAddress.list(server.addresses());
 		if (server.isMember()) {
 			return "is in the cluster at " + memberAddress(server) + ", and has " + addresses
 					+ ": to change its address, " + HostAddress.CHANGE + " there";
 		}
-		return (named.isEmpty() ? "has no IPv4 address at which all other servers find its ssh"
+		return (named.isEmpty()
+				? "has no IPv4 address at which all other servers find its ssh"
+						+ (server.addresses().stream().anyMatch((address) -> isUnwanted(server, address))
+								? ", apart from tunnels and bridges" : "")
 				: "has no single address of its own at '" + named + "'") + ". It has " + addresses
 				+ ": name the right one, as in " + server + "=ADDRESS";
 	}

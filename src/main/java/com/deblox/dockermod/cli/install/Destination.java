@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeAddress;
 
 /**
  * A server as the user has named it: {@code [USER@]HOST[:PORT][=INTERFACE]}.
@@ -30,6 +31,22 @@ public record Destination(String login, String port, String networkInterface) {
 		}
 		return new Destination(parts.group(1), Objects.toString(parts.group(2), ""),
 				Objects.toString(parts.group(3), ""));
+	}
+
+	static Destination of(NodeAddress address) {
+		return parse(address.uri().getRawAuthority());
+	}
+
+	/** Fails if no context can hold this login. */
+	NodeAddress address() {
+		String bracketed = this.login.replaceFirst("(^|@)(\\p{XDigit}*:[\\p{XDigit}:]*)$", "$1[$2]");
+		try {
+			return NodeAddress.parse("ssh://" + new Destination(bracketed, this.port, ""), "The server");
+		}
+		catch (CommandException ex) {
+			throw new CommandException(ExitStatus.USAGE, "No context can hold the login " + this
+					+ ": give it a Host with its User and HostName in ~/.ssh/config, and name that host", ex);
+		}
 	}
 
 	List<String> sshArguments() {

@@ -31,6 +31,15 @@ record Facts(Destination destination, Map<String, List<String>> values) {
 		return this.values.getOrDefault(name, List.of("")).getFirst();
 	}
 
+	List<String> all(String name) {
+		return this.values.getOrDefault(name, List.of());
+	}
+
+	/** Returns the words of a program in brackets, if it has said any. */
+	String quote(String name) {
+		return has(name) ? " (" + get(name) + ")" : "";
+	}
+
 	int number(String name, int otherwise) {
 		return get(name).matches("\\d{1,9}") ? Integer.parseInt(get(name)) : otherwise;
 	}
@@ -40,8 +49,7 @@ record Facts(Destination destination, Map<String, List<String>> values) {
 	}
 
 	List<HostAddress> addresses() {
-		return HostAddress.outward(this.values.getOrDefault("address", List.of())
-			.stream()
+		return HostAddress.outward(all("address").stream()
 			.map((line) -> line.split(" ", 2))
 			.map((parts) -> new HostAddress(parts[0], parts[1]))
 			.toList());
@@ -68,9 +76,7 @@ record Facts(Destination destination, Map<String, List<String>> values) {
 
 	/** Whether it may serve domains already, which a node that is down cannot tell. */
 	boolean mayServeDomains() {
-		return isMember()
-				&& findOwnNode().map((node) -> this.values.getOrDefault("ingress", List.of()).contains(node.name()))
-					.orElse(true);
+		return isMember() && findOwnNode().map((node) -> all("ingress").contains(node.name())).orElse(true);
 	}
 
 	@Override

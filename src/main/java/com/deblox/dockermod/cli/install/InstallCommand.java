@@ -1,27 +1,20 @@
 package com.deblox.dockermod.cli.install;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
-import com.deblox.dockermod.cli.connection.DockerContext;
-import com.deblox.dockermod.cli.connection.DockerFolder;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.KnownServers;
-import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.install.Plan.Goal;
 import com.deblox.dockermod.cli.install.Plan.Step;
-import com.deblox.dockermod.cli.output.DoctorReport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +22,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /**
  * {@code dockermod cluster install}: installs, extends or upgrades a cluster over ssh.
@@ -37,12 +29,10 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "install",
 		description = "Makes a cluster of Debian or Ubuntu servers over ssh, and installs Docker where it is missing. It checks all servers before any change. Repeat it to go on after a failure, to add a server, or to upgrade one server after the other.",
 		exitCodeList = { "0:all servers are well", "1:a server does not fit, or a step failed", "2:wrong usage",
-				"4:the cluster runs, but doctor has found errors" },
+				"4:the cluster runs, but doctor has found errors, or a trial has failed" },
 		footer = { "",
 				"If the first server is in a cluster, the others join it. The command never restarts a Docker that runs, and never turns a firewall on." })
 public final class InstallCommand implements Callable<Integer> {
-
-	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
 	@Spec
 	@SuppressWarnings("NullAway.Init")
@@ -86,6 +76,8 @@ public final class InstallCommand implements Callable<Integer> {
 		List<Destination> destinations = this.logins.stream().map(Destination::parse).distinct().toList();
 		require(destinations.stream().map(Destination::toString).distinct().count() == destinations.size(),
 				"A server has two interfaces in this command: name each server once");
+		List<NodeAddress> addresses = this.preparesOnly ? List.of()
+				: destinations.stream().map(Destination::address).toList();
 		Goal goal = new Goal(findPackages(), this.name, this.port, this.ingress, this.preparesOnly,
 				this.allowsDowngrade);
 		String aftermath = "Nothing was changed.";
@@ -94,6 +86,8 @@ public final class InstallCommand implements Callable<Integer> {
 			Servers servers = Servers.logIn(destinations, command().environment());
 			List<Facts> facts = Server.atOnce(servers.all(), Server::facts);
 			Plan plan = new Planner(goal, facts).plan(servers.findReached(facts));
+			Handover handover = new Handover(plan, servers.all().getFirst(), addresses, command());
+			handover.checkContextName();
 			servers.checkPorts(plan, false);
 			show(plan);
 			if (this.dryRun) {
@@ -103,8 +97,8 @@ public final class InstallCommand implements Callable<Integer> {
 			aftermath = "The command has stopped here. Fix that and repeat it: it goes on with what is left."
 					+ (plan.steps().stream().anyMatch((step) -> step.facts().isMember() && step.file() != null)
 							? " To roll back, add --package OLD.deb --allow-downgrade." : "");
-			new Installation(plan, servers, command().out(), PATIENCE).run();
-			return finish(plan, servers.all().getFirst());
+			new Installation(plan, servers, command().out(), Server.PATIENCE).run();
+			return handover.finish();
 		}
 		catch (CommandException ex) {
 			throw new CommandException(ex.status(), ex.getMessage() + "\n" + aftermath, ex);
@@ -161,61 +155,6 @@ public final class InstallCommand implements Callable<Integer> {
 				&& !new ClusterNotice(command()).confirms("Go on? [y/N] ")) {
 			throw new CommandException(ExitStatus.FAILED, "You have not agreed to the plan.");
 		}
-	}
-
-	private int finish(Plan plan, Server first) {
-		if (this.preparesOnly) {
-			say("The servers are ready. Next, run 'dockermod cluster restore' on " + first + ".");
-			return ExitStatus.SUCCESS;
-		}
-		say("Running dockermod doctor …");
-		JsonNode doctor = first.doctor();
-		DoctorReport report = new DoctorReport(doctor.path("findings").valueStream().map(Finding::of).toList());
-		report.print(doctor.path("nodes").size(), command().out());
-		String dockermod = "dockermod " + connect(plan, first);
-		if (report.status() == ExitStatus.FAILED) {
-			say("Next, fix these errors, and check with '" + dockermod + " doctor'.");
-			return ExitStatus.PARTIAL;
-		}
-		say("The cluster " + plan.cluster() + " is ready. Next, run this in the folder of a compose file:");
-		say("  " + dockermod + " deploy");
-		if (!this.ingress && !plan.newcomers().isEmpty()) {
-			say(plan.first().facts().isMember()
-					? "A new server serves no domains: before you point DNS records at it, repeat this command with --ingress."
-					: "For domains with HTTPS, first repeat this command with --ingress.");
-		}
-		return ExitStatus.SUCCESS;
-	}
-
-	/**
-	 * Creates a context or tells it the servers, unless it may be another cluster, and
-	 * returns the option for the cluster.
-	 */
-	private String connect(Plan plan, Server first) {
-		boolean namesContext = plan.cluster().length() > 1
-				&& !List.of(Planner.DEFAULT_NAME, "default").contains(plan.cluster());
-		String context = namesContext ? plan.cluster() : "dockermod";
-		List<NodeAddress> addresses = plan.steps()
-			.stream()
-			.map((step) -> NodeAddress.parse("ssh://" + step.facts(), "The server"))
-			.toList();
-		// a login gets a new group only with its next connection, so root asks
-		KnownServers servers = KnownServers.of(plan.cluster(), first.authority(), addresses);
-		CliEnvironment environment = command().environment();
-		DockerContext existing = DockerContext.find(context, environment);
-		if (existing == null) {
-			DockerFolder folder = new DockerFolder(new LoginContext(environment).dockerConfig());
-			folder.writeContext(context, addresses.getFirst());
-			servers.write(folder, context);
-			say("Created the context " + context + ", for docker and dockermod.");
-		}
-		else if (!servers.addTo(existing, environment)) {
-			String option = "--node ssh://" + plan.first().facts();
-			say("Your context " + existing + " stays as it is. 'dockermod " + option + " context " + context
-					+ "' points it at this cluster, and another name creates a second context.");
-			return option;
-		}
-		return "--context " + context;
 	}
 
 	private Invocation command() {

@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.findings.Finding.Severity;
 import com.deblox.dockermod.cli.CommandException;
@@ -23,8 +21,6 @@ import com.deblox.dockermod.cli.output.LinePrinter;
  * Carries out a plan, and stops at the first failure.
  */
 final class Installation {
-
-	private static final Duration POLL = Duration.ofSeconds(2);
 
 	/** The check of doctor that reads the settings of its own host. */
 	private static final String UNREADABLE_SETTINGS = "settings";
@@ -74,14 +70,8 @@ final class Installation {
 	private void openFirewall(Step step) {
 		String firewall = step.facts().get("firewall");
 		say(step, "adding rules to " + firewall + " …");
-		List<String> peers = Stream
-			.concat(this.plan.steps()
-				.stream()
-				.filter((other) -> !other.equals(step))
-				.map((other) -> other.address().address()), this.plan.others().stream().map(ListedNode::address))
-			.toList();
 		server(step).run("add rules to " + firewall, List.of("open_" + firewall, step.address().networkInterface(),
-				(this.plan.nodePort() - 1) + "-" + this.plan.nodePort()), peers);
+				(this.plan.nodePort() - 1) + "-" + this.plan.nodePort()), this.plan.peersOf(step));
 	}
 
 	/** Returns whether it has installed DockerMod, which restarts an enabled node. */
@@ -142,7 +132,7 @@ final class Installation {
 	}
 
 	private void serveDomains() {
-		List<ListedNode> nodes = nodes(this.plan.first());
+		List<ListedNode> nodes = server(this.plan.first()).nodes();
 		for (Step step : this.plan.steps()) {
 			say(step, "starting the proxy for domains …");
 			if (step.facts().has("firewall")) {
@@ -158,30 +148,15 @@ final class Installation {
 
 	private void await(Step step, Supplier<Optional<String>> check) throws InterruptedException {
 		this.expected.add(step.address().address());
-		Deadline deadline = Deadline.in(this.patience);
-		while (true) {
-			Optional<String> problem;
-			try {
-				problem = check.get();
-			}
-			catch (CommandException ex) {
-				problem = Optional.of(ex.getMessage());
-			}
-			if (problem.isEmpty()) {
-				return;
-			}
-			if (deadline.isExpired()) {
-				throw new CommandException(ExitStatus.FAILED,
-						step.facts() + " is not well after " + this.patience.toSeconds() + " s (" + problem.get()
-								+ "): 'dockermod doctor' and 'journalctl -u dockermod' there show why.");
-			}
-			Thread.sleep(POLL);
-		}
+		server(step).await(this.patience, check);
 	}
 
 	private Optional<String> findMissingNode(Step step) {
 		Map<String, String> versions = new HashMap<>();
-		nodes(step).stream().filter(ListedNode::isUp).forEach((node) -> versions.put(node.address(), node.version()));
+		server(step).nodes()
+			.stream()
+			.filter(ListedNode::isUp)
+			.forEach((node) -> versions.put(node.address(), node.version()));
 		String own = versions.get(step.address().address());
 		if (own != null && !own.equals(step.version())) {
 			return Optional.of("its node still runs " + own);
@@ -190,10 +165,6 @@ final class Installation {
 			.filter((address) -> !versions.containsKey(address))
 			.findFirst()
 			.map((address) -> "it finds no node that is up at " + address);
-	}
-
-	private List<ListedNode> nodes(Step step) {
-		return ListedNode.parse(server(step).run("ask its node", List.of("node", "nodes", "--json")));
 	}
 
 	private Optional<String> findNewError(Step step, List<String> known) {

@@ -10,7 +10,15 @@ import com.deblox.dockermod.cli.output.CliJson;
  *
  * @param address without a port
  */
-record ListedNode(String name, String address, boolean isUp, String version) {
+record ListedNode(String name, String address, String state, String version) {
+
+	boolean isUp() {
+		return this.state.equals("up");
+	}
+
+	boolean isLost() {
+		return this.state.equals("lost");
+	}
 
 	/** Leaves out the nodes that are gone and unregistered. */
 	static List<ListedNode> parse(String json) {
@@ -19,7 +27,7 @@ record ListedNode(String name, String address, boolean isUp, String version) {
 			.valueStream()
 			.filter((node) -> node.path("registered").asBoolean(true) || !DryRun.isLost(node))
 			.map((node) -> new ListedNode(CliJson.text(node, "dockerInstance"),
-					CliJson.text(node, "address").replaceFirst(":\\d+$", ""), CliJson.text(node, "state").equals("up"),
+					CliJson.text(node, "address").replaceFirst(":\\d+$", ""), CliJson.text(node, "state"),
 					CliJson.text(node, "version")))
 			.toList();
 	}

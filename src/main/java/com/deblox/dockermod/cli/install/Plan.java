@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.install;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,17 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 	}
 
 	boolean opensFirewall(Step step) {
-		return step.facts().has("firewall") && !newcomers().isEmpty();
+		Facts facts = step.facts();
+		return facts.has("firewall")
+				&& (!newcomers().isEmpty() || !facts.has("opened") || !facts.all("admits").containsAll(peersOf(step)));
+	}
+
+	/** Returns the addresses of all other servers. */
+	List<String> peersOf(Step step) {
+		return Stream.concat(
+				this.steps.stream().filter((other) -> !other.equals(step)).map((other) -> other.address().address()),
+				this.others.stream().map(ListedNode::address))
+			.toList();
 	}
 
 	/** The context can use each server, where its user needs the node's socket. */

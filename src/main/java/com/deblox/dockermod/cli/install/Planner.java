@@ -63,6 +63,7 @@ final class Planner {
 			if (server.isMember()) {
 				checkMember(server);
 			}
+			checkTools(server);
 			checkIngress(server);
 			PackageFile file = chooseFile(server);
 			try {
@@ -118,6 +119,15 @@ final class Planner {
 			.forEach((obstacle) -> (server.has("version") ? this.warnings : this.refusals)
 				.add(server + " " + obstacle + "."));
 		return requirements.packages();
+	}
+
+	/** A node that is there already may do without them, but a restore cannot. */
+	private void checkTools(Facts server) {
+		Requirements requirements = new Requirements(server);
+		List<String> ofRestores = this.goal.preparesOnly() ? this.refusals : this.warnings;
+		requirements.findUnavailable()
+			.ifPresent((lack) -> (server.has("version") ? ofRestores : this.refusals).add(server + " " + lack + "."));
+		requirements.findOldRestic().ifPresent((lack) -> ofRestores.add(server + " " + lack + "."));
 	}
 
 	private void checkIngress(Facts server) {

@@ -14,6 +14,8 @@ record Requirements(Facts server) {
 
 	private static final String COMPOSE = "2.26";
 
+	private static final String RESTIC = "0.14";
+
 	private static final String FROM_DOCKER = "install docker-ce and docker-compose-plugin from https://docs.docker.com/engine/install/";
 
 	/** Returns the missing packages that the distribution has. */
@@ -24,7 +26,40 @@ record Requirements(Facts server) {
 		}
 		findComposePackage().ifPresent(packages::add);
 		packages.addAll(List.of("ca-certificates", "iptables", "zstd", "sqlite3", "restic"));
-		return packages.stream().filter((name) -> this.server.has("offer." + name)).toList();
+		packages.addAll(this.server.all("lacks"));
+		return packages.stream().distinct().filter((name) -> this.server.has("offer." + name)).toList();
+	}
+
+	/** Says which needed packages it cannot get. */
+	Optional<String> findUnavailable() {
+		List<String> missing = this.server.all("lacks")
+			.stream()
+			.filter((name) -> !this.server.has("offer." + name))
+			.toList();
+		if (missing.isEmpty()) {
+			return Optional.empty();
+		}
+		String lack = "lacks " + String.join(", ", missing);
+		if (this.server.isMember()) {
+			return Optional.of(lack + ": run 'apt-get install " + String.join(" ", missing) + "' there");
+		}
+		return Optional.of(lack + (this.server.all("restarts-docker").containsAll(missing)
+				? ", for which apt would change and restart Docker: finish its upgrade yourself first"
+				: ", which apt does not offer" + this.server.quote("apt-error")
+						+ ": repair apt's sources there, or install that yourself"));
+	}
+
+	Optional<String> findOldRestic() {
+		return Optional.of(this.server.get(this.server.has("restic") ? "restic" : "offer.restic"))
+			.filter((version) -> !version.isEmpty() && !Versions.isAtLeast(version, RESTIC))
+			.map((version) -> (this.server.has("restic") ? "has" : "would get") + " restic " + version
+					+ ", and backups need " + RESTIC
+					+ " or later: put a release from https://restic.net into /usr/local/bin there");
+	}
+
+	private String adviseOnApt() {
+		return this.server.has("apt-error") ? this.server.quote("apt-error") + ": make 'apt-get update' work there"
+				: ": " + FROM_DOCKER;
 	}
 
 	private boolean hasDocker() {
@@ -39,19 +74,28 @@ record Requirements(Facts server) {
 			.findFirst();
 	}
 
-	/** Says why no node can run there, in sentences without their subject. */
-	List<String> obstacles(int clientPort, int nodePort) {
+	private List<String> obstaclesOfDocker() {
 		List<String> obstacles = new ArrayList<>();
-		if (!hasDocker() && !Versions.isAtLeast(this.server.get("offer.docker.io"), DOCKER)) {
-			obstacles.add("has no Docker, and apt offers no docker.io " + DOCKER
-					+ " or later: check that 'apt-get update' works there, or " + FROM_DOCKER);
+		if (this.server.has("snap")) {
+			obstacles.add(
+					"has Docker from snap, in which deploys and domains do not work: save the data of its containers, and run 'snap remove docker', which deletes them. This command then installs another Docker");
+		}
+		else if (!hasDocker() && !Versions.isAtLeast(this.server.get("offer.docker.io"), DOCKER)) {
+			obstacles.add("has no Docker, and apt offers no docker.io " + DOCKER + " or later" + adviseOnApt());
 		}
 		else if (hasDocker() && !this.server.has("docker")) {
-			obstacles.add("has a Docker that does not answer 'docker version': start it with 'systemctl start docker'");
+			obstacles.add("has a Docker that does not answer 'docker version'" + this.server.quote("docker-error")
+					+ ": start it with 'systemctl start docker'");
 		}
 		else if (hasDocker() && !Versions.isAtLeast(this.server.get("docker"), DOCKER)) {
 			obstacles.add("runs Docker " + this.server.get("docker") + ": upgrade it to " + DOCKER + " or later");
 		}
+		return obstacles;
+	}
+
+	/** Says why no node can run there, in sentences without their subject. */
+	List<String> obstacles(int clientPort, int nodePort) {
+		List<String> obstacles = new ArrayList<>(obstaclesOfDocker());
 		for (int port : List.of(clientPort, nodePort - 1, nodePort)) {
 			// a node that runs beside that program has a port of its own in its settings
 			if (this.server.has("port." + port) && !(port == clientPort && this.server.has("nodes"))) {
@@ -77,7 +121,7 @@ record Requirements(Facts server) {
 		if (!Versions.isAtLeast(this.server.get("compose"), COMPOSE) && findComposePackage().isEmpty()) {
 			obstacles.add("needs compose " + COMPOSE + " or later, but "
 					+ (this.server.has("compose") ? "has " + this.server.get("compose") + ": upgrade it"
-							: "apt offers none that fits: " + FROM_DOCKER));
+							: "apt offers none that fits" + adviseOnApt()));
 		}
 		return obstacles;
 	}

@@ -7,14 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -35,6 +38,11 @@ public final class Server {
 
 	/** Enough for apt to wait for its lock, and then to install Docker. */
 	private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+	/** The time in which a node that has started must be well. */
+	static final Duration PATIENCE = Duration.ofMinutes(3);
+
+	private static final Duration POLL = Duration.ofSeconds(2);
 
 	private static final int MAX_PARALLEL = 8;
 
@@ -101,6 +109,8 @@ public final class Server {
 
 	void addUserToGroup() {
 		run("add your user to the group docker", List.of("gpasswd", "--add", this.user, "docker"));
+		// only a new login has the group
+		SshSharing.endLogin(Path.of(this.ssh.getFirst()), this.destination.sshArguments());
 	}
 
 	/** The port as the server sees it. */
@@ -110,6 +120,33 @@ public final class Server {
 
 	Facts facts() {
 		return Facts.parse(this.destination, run("check the server", List.of("facts", this.user)));
+	}
+
+	List<ListedNode> nodes() {
+		return ListedNode.parse(run("ask its node", List.of("node", "nodes", "--json")));
+	}
+
+	/** Waits until a check finds no problem. */
+	void await(Duration patience, Supplier<Optional<String>> check) throws InterruptedException {
+		Deadline deadline = Deadline.in(patience);
+		while (true) {
+			Optional<String> problem;
+			try {
+				problem = check.get();
+			}
+			catch (CommandException ex) {
+				problem = Optional.of(ex.getMessage());
+			}
+			if (problem.isEmpty()) {
+				return;
+			}
+			if (deadline.isExpired()) {
+				throw new CommandException(ExitStatus.FAILED,
+						this + " is not well after " + patience.toSeconds() + " s (" + problem.get()
+								+ "): 'dockermod doctor' and 'journalctl -u dockermod' there show why.");
+			}
+			Thread.sleep(POLL);
+		}
 	}
 
 	/** Returns the report of {@code dockermod doctor --json}. */
@@ -216,7 +253,8 @@ public final class Server {
 
 	private static String reason(ProgramRun run) {
 		return run.timedOut() ? "no answer within " + TIMEOUT.toMinutes() + " minutes"
-				: (run.errors().isBlank() ? ownOutput(run) : run.errors().strip()).lines()
+				: (run.errors().strip() + "\n" + ownOutput(run)).strip()
+					.lines()
 					.filter((line) -> !line.startsWith(ClusterNotice.START))
 					.map(CliJson::printable)
 					.collect(Collectors.joining("\n"));

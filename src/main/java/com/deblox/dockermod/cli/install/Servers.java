@@ -78,7 +78,8 @@ record Servers(List<Server> all) {
 			String name = target.facts().toString();
 			String address = target.address().address();
 			if (target.facts().findOwnNode().isPresent()) {
-				blocked.addAll(findBlocked(plan.newcomers(), name, List.of(tcp(address, plan.nodePort())), fix));
+				blocked.addAll(findBlocked(plan.newcomers(), name, List.of(tcp(address, plan.nodePort())),
+						fix + adviseOnNetwork(address)));
 			}
 			else if (!target.facts().isMember()) {
 				Server server = of(target.facts());
@@ -102,8 +103,14 @@ record Servers(List<Server> all) {
 			.filter((node) -> node.isUp() && !behindFirewalls)
 			.forEach((node) -> blocked.addAll(findBlocked(plan.newcomers(), "The node " + node.name(),
 					List.of(tcp(node.address(), plan.nodePort())),
-					"name its server too if it has ufw or firewalld, or " + fix)));
+					"name its server too if it has ufw or firewalld, or " + fix + adviseOnNetwork(node.address()))));
 		Server.failIfAny(blocked);
+	}
+
+	private static String adviseOnNetwork(String member) {
+		return new HostAddress("", member).isPublic() ? ""
+				: ". If the new server is outside this private network, first " + HostAddress.CHANGE
+						+ " on each member";
 	}
 
 	private static String tcp(String address, int port) {

@@ -11,6 +11,7 @@ import com.deblox.dockermod.cli.host.ClusterFolder;
 import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.host.NodeService;
 import com.deblox.dockermod.cli.install.InstallCommand;
+import com.deblox.dockermod.cli.install.RemoveCommand;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,12 +22,12 @@ import picocli.CommandLine.ScopeType;
  * {@code dockermod cluster}, with the subcommands {@code invite} and {@code leave}.
  */
 @Command(name = "cluster", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { InstallCommand.class, ClusterCreateCommand.class, ClusterJoinCommand.class,
+		subcommands = { InstallCommand.class, RemoveCommand.class, ClusterCreateCommand.class, ClusterJoinCommand.class,
 				ClusterAddressCommand.class, ClusterRestoreCommand.class },
 		description = "Installs or upgrades a cluster over ssh, or makes this host's node a member of one. All members share one secret and one token.",
 		exitCodeList = { "0:success", "1:the command failed, and the message says what it changed", "2:wrong usage" },
 		footer = { "",
-				"'install' runs on any machine. The other commands need root on a host. They never overwrite an existing "
+				"'install' and 'remove' run on any machine. The other commands need root on a host. They never overwrite an existing "
 						+ "cluster. Without systemd, they tell you when to start the node." })
 public final class ClusterCommand implements Runnable {
 

@@ -87,7 +87,7 @@ final class Diagnosis {
 							: "start DockerMod there, let TCP port "
 									+ (address.contains(":") ? portOf(address) : "5701")
 									+ " from all hosts through its firewall")
-							+ ", or remove the address from dockermod.members.addresses or hazelcast.yaml"));
+							+ ", or remove the address from dockermod.members.addresses or hazelcast.yaml, as 'dockermod cluster remove ADDRESS' does for cluster.yaml"));
 	}
 
 	private void identity(NodeReport node) {

@@ -38,9 +38,13 @@ class KnownServersTests {
 
 	private static final String SSH = """
 			[ "$1" != -G ] || exit 1
+			first=$1
 			while [ "$1" != -- ]; do shift; done
 			cd "LAPTOP/${2#*@}" || exit
 			[ ! -e off ] || { echo No route to host >&2; exit 255; }
+			[ "$first" != -Ostop ] || exec rm -f old-login
+			[ "$3" != docker ] || [ ! -e old-login ] || { echo permission denied >&2; exit 1; }
+			[ ! -e greeting ] || cat greeting
 			case $3 in
 			  docker) exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/$(cat port); cat <&0 >&3 2>&- & exec cat <&3' ;;
 			  *'id -u'*) printf 'dockermod-output\\n0 admin\\n'; exit ;;
@@ -51,7 +55,9 @@ class KnownServersTests {
 			  *"'nodes'"*) sed -n 's/^nodes=//p' facts ;;
 			  *findings*) echo '{"findings": []}' ;;
 			  *authority*) cat ca.pem ;;
-			  *"'gpasswd' '--add' 'admin' 'docker'"*) touch grouped ;;
+			  *"'gpasswd' '--add' 'admin' 'docker'"*) touch grouped old-login ;;
+			  *try_spread*) ! cat no-subnet 2>/dev/null ;;
+			  *listen*) echo 1 ;;
 			esac
 			""";
 
@@ -114,6 +120,10 @@ class KnownServersTests {
 			.contains("Created the context shop");
 		assertThat(HOSTS).filteredOn((host) -> Files.exists(this.laptop.home.resolve(host + "/grouped")))
 			.containsExactly("c");
+		for (FakeNode node : this.nodes) {
+			assertThat(node.requests).as("the trial").containsExactly("GET /cluster/authority");
+			node.requests.clear();
+		}
 		assertThat(this.laptop.succeed(CHANGE)).isEqualTo("Cluster: shop at ssh://root@a (context shop)\n");
 		assertThat(node("a").requests).containsExactly("GET /cluster/authority", REQUEST,
 				"GET /cluster/projects?all=1");
@@ -274,6 +284,37 @@ class KnownServersTests {
 		assertThat(this.laptop.err).contains("dockermod-servers.json cannot be read");
 		this.laptop.succeed(INSTALL);
 		this.laptop.succeed(CHANGE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "b/greeting, Hello, ~/.bashrc",
+			"a/no-subnet, All subnets are taken, could not create a spread network" })
+	void installWhenATrialFailsIsNotReady(String file, String text, String reason) throws IOException {
+		Path trouble = this.laptop.write(file, text + "\n");
+		assertThat(this.laptop.run(INSTALL)).isEqualTo(4);
+		assertThat(this.laptop.err).contains(text, reason);
+		assertThat(this.laptop.out).doesNotContain("is ready");
+		Files.delete(trouble);
+		this.laptop.succeed(INSTALL);
+		assertThat(this.laptop.out).contains("is ready");
+	}
+
+	@Test
+	void contextWhenItsLoginPrintsAGreetingNamesTheStartupFile() throws IOException {
+		this.laptop.write("a/greeting", "Welcome\n");
+		assertThat(this.laptop.run("--node ssh://root@a context shop")).isEqualTo(4);
+		assertThat(this.laptop.err).contains("prints 'Welcome'", "~/.bashrc");
+	}
+
+	@Test
+	void installRefusesASecondClusterUnderTheNameOfAContext() throws IOException {
+		this.laptop.succeed(INSTALL);
+		this.laptop.write("a/facts", "architecture=amd64\nversion=2\ndocker=26.1\naddress=eth0 10.0.0.1");
+		assertThat(this.laptop.run("cluster install --name shop root@a")).isOne();
+		assertThat(this.laptop.err).contains("a second cluster under its name", "Nothing was changed.");
+		this.laptop.succeed("cluster install --name wiki root@a --dry-run");
+		this.laptop.context("wiki", "ssh://root@a");
+		this.laptop.succeed("cluster install --name wiki root@a --dry-run");
 	}
 
 	private static String authority(String secret) {

@@ -134,6 +134,70 @@ class InstallLabTests {
 						""")));
 	}
 
+	@Test
+	void serverWithAllTroublesIsReadyOnlyWhenItWorksAndRestartsBesideBusyContainers() throws Exception {
+		this.lab.run("servers", "2");
+		run(Page.read(Path.of("docs/install.md")), List.of(fence(2, FUNCTIONS
+				+ """
+						install='dockermod cluster install --name production --ingress root@host-a'
+						ssh root@host-a sh -e <<'END'
+						sed -i '1i echo Welcome' .bashrc
+						ip route add 10.0.0.0/8 via "${SSH_CONNECTION%% *}"
+						ip link add br-mail type bridge; ip address add 192.168.7.1/24 dev br-mail; ip link set br-mail up
+						for rule in '-m state --state ESTABLISHED' '-i lo' '-p tcp --dport 22'; do iptables -A INPUT $rule -j ACCEPT; done
+						iptables -A INPUT -j DROP
+						mv /srv/mirror /srv/mirror.off; rm -f /var/lib/apt/lists/*_*
+						END
+						says 'lacks*restic*/srv/mirror*Nothing was changed' $install
+						ssh root@host-a mv /srv/mirror.off /srv/mirror
+						says 'eth0*no rule for its port*iptables -I INPUT' $install
+						ssh root@host-a iptables -I INPUT -p tcp -m multiport --dports 80,443 -j ACCEPT
+						says 'Welcome*.bashrc*failed its trial' $install
+						ssh root@host-a sed -i 1d .bashrc
+						says 'is ready' $install
+						says 'second cluster*Nothing was changed' dockermod cluster install --name production root@host-b
+						mkdir ~/hello && cd ~/hello
+						cat >compose.yaml <<'END'
+						services: {web: {image: nginx, labels: {dockermod.domain: hello.example.com}}}
+						networks: {default: {labels: {dockermod.placement: spread}}}
+						END
+						dockermod --context production deploy
+						curl --retry 8 --retry-all-errors https://hello.example.com
+						restart() { local began=$SECONDS; ssh root@host-a systemctl restart dockermod && echo $((SECONDS - began)); }
+						[[ $(ssh root@host-a systemctl show --property CPUWeight --value dockermod) == 2000 ]]
+						idle=$(restart)
+						for i in {1..8}; do docker --context production run -d busybox sh -c 'while :; do :; done'; done
+						busy=$(restart)
+						ssh root@host-a systemctl set-property --runtime dockermod CPUWeight=100
+						echo "A restart takes $idle s when idle, $busy s beside busy containers, and $(restart) s there without its weight."
+						""")));
+	}
+
+	@Test
+	void repeatRepairsAFirewallAndRemovedServerLeavesNoTrace() throws Exception {
+		this.lab.run("servers", "3");
+		run(Page.read(Path.of("docs/install.md")), List.of(fence(2, FUNCTIONS
+				+ """
+						install='dockermod cluster install --name production admin@host-c root@host-a root@host-b'
+						printf 'ControlMaster auto\\nControlPath ~/.ssh/%%C\\nControlPersist 60\\n' >>~/.ssh/config
+						ssh root@host-b 'apt-get -qq update && apt-get -qq install --no-install-recommends docker.io firewalld >/dev/null &&
+						  systemctl start firewalld && ! command -v docker'
+						$install
+						docker --context production volume create kept
+						ssh root@host-a 'ufw allow 22/tcp && ufw --force enable'
+						says 'host-a: adding rules to ufw*is ready' $install
+						says 'still has*Nothing was changed' dockermod --context production cluster remove host-c
+						docker --context production volume rm kept
+						dockermod --context production cluster remove host-c
+						gone=$(getent hosts host-c | cut -d' ' -f1)
+						lists='cat /etc/dockermod/cluster.yaml /var/cache/dockermod/members'
+						left=$(ssh root@host-a "$lists; ufw status" && ssh root@host-b "$lists; firewall-cmd --permanent --list-all-zones")
+						[[ $left != *"$gone"* && $(ssh admin@host-c sudo ufw status) != *DockerMod* ]]
+						[[ $(dockermod --context production nodes --quiet | xargs) == 'host-a host-b' ]]
+						[[ $(dockermod --context production doctor) != *'member list'* ]]
+						""")));
+	}
+
 	private static void follow(String name, String before, String after) throws Exception {
 		follow(Page.read(Path.of("docs", name)), before, after);
 	}

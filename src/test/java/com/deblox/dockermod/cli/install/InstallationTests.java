@@ -152,6 +152,7 @@ class InstallationTests {
 			1 root@c:2222              | 1 | root@c:2222: could not log in with ssh: No route
 			-- -oProxyCommand=x        | 2 | is not a server
 			1=eth;0                    | 2 | is not a server
+			alice@corp.example@1       | 2 | No context can hold the login
 			1 1=eth0                   | 2 | name each server once
 			1 --context other          | 2 | leave out --context
 			1 --package pom.xml        | 2 | cannot be read as a package
@@ -187,6 +188,12 @@ class InstallationTests {
 		assertThat(PackageFile.findNewest(List.of(file))).extracting(PackageFile::version).containsExactly("2");
 		Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 10));
 		assertThatThrownBy(() -> PackageFile.findNewest(List.of(file))).hasMessageContaining(file + " cannot be read");
+	}
+
+	@Test
+	void loginWhenTheServerHasABannerKeepsItsExplanation() throws IOException {
+		program("ssh", "echo Authorized use only. >&2; echo Please login as ubuntu.; exit 142");
+		assertThatThrownBy(() -> logIn("1")).hasMessageContaining("Please login as ubuntu.");
 	}
 
 	private Server logIn(String host) {

@@ -29,28 +29,35 @@ class PlannerTests {
 			null, null, false, false, false);
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-			architecture=                 | lacks apt
-			architecture=armhf            | has the architecture armhf
-			architecture=arm64            | needs a package of 2.0.0 for arm64: build it with 'script/package arm64'
-			libc=2.9-1                    | has libc6 2.9-1, and the package needs 2.17
-			free=300                      | has 300 MB free
-			landlock=                     | has a kernel without Landlock, as Raspberry Pi OS has
-			offer.docker.io=              | has no Docker, and apt offers no
-			offer.docker-compose=1.29.2-3 | needs compose 2.26 or later, but apt offers none
-			docker=24.0.2;compose=2.9.0   | needs compose 2.26 or later, but has 2.9.0
-			dockerd=yes                   | has a Docker that does not answer
-			dockerd=yes;unfinished=yes    | has packages whose installation has not finished
-			docker=19.03.15               | runs Docker 19.03.15
-			port.8080=nginx               | has nginx at port 8080
-			port.5701=java                | has java at port 5701
-			name=HOST1                    | is called HOST1, and so is host1
-			version=2.0.1~2027.a          | has DockerMod 2.0.1~2027.a, which is newer
-			identity=own                  | has a node whose cluster was set up without
-			cluster=blog                  | is in the cluster blog, and host1 would create another
-			address=docker0 172.17.0.1    | has no IPv4 address
-			address=a 10.1.0.2,b 10.2.0.2 | has no IPv4 address at which all other servers find its ssh
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			textBlock = """
+					architecture=                 | lacks apt
+					architecture=armhf            | has the architecture armhf
+					architecture=arm64            | needs a package of 2.0.0 for arm64: build it with 'script/package arm64'
+					libc=2.9-1                    | has libc6 2.9-1, and the package needs 2.17
+					free=300                      | has 300 MB free
+					landlock=                     | has a kernel without Landlock, as Raspberry Pi OS has
+					offer.docker.io=              | has no Docker, and apt offers no
+					offer.docker-compose=1.29.2-3 | needs compose 2.26 or later, but apt offers none
+					docker=24.0.2;compose=2.9.0   | needs compose 2.26 or later, but has 2.9.0
+					dockerd=yes                   | has a Docker that does not answer
+					dockerd=yes;unfinished=yes    | has packages whose installation has not finished
+					docker=29.3.1;snap=yes        | has Docker from snap
+					dockerd=yes;docker-error=EOF  | has a Docker that does not answer 'docker version' (EOF)
+					offer.docker.io=;apt-error=E: | has no Docker, and apt offers no docker.io 20.10 or later (E:)
+					lacks=restic;apt-error=E: 404 | lacks restic, which apt does not offer (E: 404)
+					lacks=a;restarts-docker=a     | lacks a, for which apt would change and restart Docker
+					virtual=eth0                  | has no IPv4 address at which all other servers find its ssh, apart from tunnels
+					docker=19.03.15               | runs Docker 19.03.15
+					port.8080=nginx               | has nginx at port 8080
+					port.5701=java                | has java at port 5701
+					name=HOST1                    | is called HOST1, and so is host1
+					version=2.0.1~2027.a          | has DockerMod 2.0.1~2027.a, which is newer
+					identity=own                  | has a node whose cluster was set up without
+					cluster=blog                  | is in the cluster blog, and host1 would create another
+					address=docker0 172.17.0.1    | has no IPv4 address
+					address=a 10.1.0.2,b 10.2.0.2 | has no IPv4 address at which all other servers find its ssh
+					""")
 	void planWhenServerDoesNotFitRefuses(String facts, String reason) {
 		assertThatThrownBy(() -> plan(server(1, ""), server(2, facts))).hasMessageStartingWith("host2 " + reason);
 	}
@@ -60,6 +67,7 @@ class PlannerTests {
 			offer.restic=0.18                                        | docker.io docker-cli docker-compose restic
 			offer.docker-cli=;offer.docker-compose-v2=2.37.1+ds1     | docker.io docker-compose-v2
 			docker=29.1.0;offer.docker-compose-plugin=5.0.1-1~debian | docker-compose-plugin
+			docker=26.1.5;compose=2.26.1;lacks=docker-cli            | docker-cli
 			docker=20.10.24+dfsg1;compose=v2.26.1                    | ''
 			""")
 	void planInstallsOnlyWhatIsMissing(String facts, String packages) {
@@ -126,6 +134,41 @@ class PlannerTests {
 			.hasMessageStartingWith("host1 has other at port 80");
 		assertThat(new Planner(ingress, List.of(server(1, member + "ingress=host1"))).plan(Set.of()).steps())
 			.hasSize(1);
+	}
+
+	@Test
+	void planTakesATunnelOnlyIfTheUserHasChosenIt() {
+		String first = "virtual=wg0;address=eth0 1.0.0.1,wg0 10.0.0.1";
+		Facts second = server(2, "virtual=wg0;address=eth0 1.0.0.2,wg0 10.0.0.2");
+		Map.of(server(1, first), "eth0", server(1, MEMBER + first), "wg0",
+				new Facts(Destination.parse("host1=wg0"), server(1, first).values()), "wg0")
+			.forEach((server,
+					chosen) -> assertThat(new Planner(GOAL, List.of(server, second))
+						.plan(Set.of("1.0.0.1", "1.0.0.2", "10.0.0.1", "10.0.0.2"))
+						.steps()).extracting(Step::networkInterface).containsOnly(chosen));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "offer.restic=0.12.1-2, would get restic 0.12.1", "restic=0.12.1, has restic 0.12.1",
+			"version=2.0.0;lacks=restic, lacks restic" })
+	void planWithoutAFittingResticWarnsButPreparesNoRestore(String facts, String reason) {
+		assertThat(plan(server(1, facts)).warnings()).singleElement().asString().contains(reason);
+		Goal prepare = new Goal(GOAL.files(), null, null, false, true, false);
+		assertThatThrownBy(() -> new Planner(prepare, List.of(server(1, facts))).plan(Set.of()))
+			.hasMessageContaining(reason);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', true", "opened=yes;admits=10.0.0.9, true", "opened=yes;admits=10.0.0.2, false" })
+	void planOpensTheFirewallOfAMemberThatLacksRules(String facts, boolean opens) {
+		Plan plan = plan(server(1, MEMBER + nodes("up 2.0.0", "up 2.0.0") + "firewall=ufw;" + facts));
+		assertThat(plan.opensFirewall(plan.first())).isEqualTo(opens);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "root@2001:db8::1, root@[2001:db8::1]", "[::1]:2222=eth1, [::1]:2222", "root@abc:22, root@abc:22" })
+	void destinationBecomesTheAddressOfAContext(String login, String address) {
+		assertThat(Destination.parse(login).address()).hasToString("ssh://" + address);
 	}
 
 	private static Plan plan(Facts... servers) {
