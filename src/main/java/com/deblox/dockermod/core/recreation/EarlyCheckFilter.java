@@ -23,7 +23,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets Docker check a deployed container twice a second while it starts. Docker does that
+ * Lets Docker check a deployed container up to twice a second while it starts. Docker does that
  * only in a start period, and counts no failure there. So a check without one gets a
  * period of one interval, in which Docker would not have checked at all.
  * <p>
@@ -34,6 +34,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class EarlyCheckFilter implements EngineFilter {
 
 	private static final Duration INTERVAL = Duration.ofMillis(500);
+
+	private static final int MOST_IN_PERIOD = 120;
+
+	/** The pause after a check is this many times as long as the check. */
+	private static final int REST = 4;
 
 	/** The first version with a start interval, that of Docker 25. */
 	private static final ApiVersion SINCE = new ApiVersion(1, 44);
@@ -91,11 +96,11 @@ public final class EarlyCheckFilter implements EngineFilter {
 				|| Objects.requireNonNullElse(request.path().version(), daemon).compareTo(SINCE) < 0) {
 			return none;
 		}
-		return timesFor(check, (daemon.compareTo(DEFAULT_SINCE) < 0) ? EarlyChecks.DEFAULT : DEFAULT_START_INTERVAL);
+		return timesFor(check, EarlyChecks.labelOf(spec).path(EarlyChecks.COST).asLong(0), (daemon.compareTo(DEFAULT_SINCE) < 0) ? EarlyChecks.DEFAULT : DEFAULT_START_INTERVAL);
 	}
 
 	/** A daemon takes each field that the spec leaves unset from the image. */
-	private static JsonNode merge(JsonNode image, JsonNode spec) {
+	static JsonNode merge(JsonNode image, JsonNode spec) {
 		ObjectNode check = JsonNodeFactory.instance.objectNode();
 		Stream.of(image, spec)
 			.flatMap((config) -> config.path(EarlyChecks.HEALTHCHECK).propertyStream())
@@ -104,19 +109,21 @@ public final class EarlyCheckFilter implements EngineFilter {
 		return check;
 	}
 
-	private static ObjectNode timesFor(JsonNode check, Duration defaultStartInterval) {
+	/** Docker has one pace for a whole period, so a long start or a costly check gets a slower one from the beginning. */
+	private static ObjectNode timesFor(JsonNode check, long cost, Duration defaultStartInterval) {
 		ObjectNode times = JsonNodeFactory.instance.objectNode();
 		long period = check.path(EarlyChecks.START_PERIOD).asLong(0);
 		long usual = (period != 0) ? defaultStartInterval.toNanos()
 				: check.path("Interval").asLong(EarlyChecks.DEFAULT.toNanos());
+		long interval = Math.clamp(Math.max(REST * cost, Math.max(period, usual) / MOST_IN_PERIOD), INTERVAL.toNanos(), DEFAULT_START_INTERVAL.toNanos());
 		// after a period that ends between two usual checks, failures would count earlier
-		if (usual <= 2 * INTERVAL.toNanos() || period % usual != 0) {
+		if (usual <= 2 * interval || period % usual != 0) {
 			return times;
 		}
 		if (period == 0) {
 			times.put(EarlyChecks.START_PERIOD, usual);
 		}
-		return times.put(EarlyChecks.START_INTERVAL, INTERVAL.toNanos()).put(EarlyChecks.USUAL, usual);
+		return times.put(EarlyChecks.START_INTERVAL, interval).put(EarlyChecks.USUAL, usual);
 	}
 
 }

@@ -4,16 +4,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the health of a container that Docker checks earlier than its user has asked, and
@@ -35,6 +36,9 @@ public record EarlyChecks(ContainerDetails container) {
 	 */
 	static final String USUAL = "UsualInterval";
 
+	/** The field of a deploy's label with the time that a check of the old replica took. */
+	static final String COST = "CheckTime";
+
 	/** Docker's default for the interval and the timeout of a health check. */
 	static final Duration DEFAULT = Duration.ofSeconds(30);
 
@@ -43,11 +47,14 @@ public record EarlyChecks(ContainerDetails container) {
 	/** Checks differ in their duration, so the usual timing is only an estimate. */
 	private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-	/** Asks the host of a new replica for early checks. */
-	public static void request(ObjectNode spec) {
-		if (spec.get(SpecValue.LABELS) instanceof ObjectNode labels && labels.has(Labels.NUMBER)) {
-			labels.put(Labels.EARLY_CHECKS, "{}");
-		}
+	/** Whether the host has given a listed container early checks. */
+	public static boolean wereAddedTo(ContainerSummary row) {
+		return labelOf(row.json()).has(START_INTERVAL);
+	}
+
+	/** Returns a sentence for the error about a container that may have failed because of the early checks of some services. */
+	public static String advice(Collection<String> services) {
+		return "Docker has checked " + String.join(" and ", services) + " earlier than with compose: to turn these early checks off, give the health check a start_period and a start_interval";
 	}
 
 	/**
@@ -61,7 +68,7 @@ public record EarlyChecks(ContainerDetails container) {
 			.toList();
 	}
 
-	private static JsonNode labelOf(JsonNode config) {
+	static JsonNode labelOf(JsonNode config) {
 		return DockerFormat.readLeniently(config.path(SpecValue.LABELS)
 			.path(Labels.EARLY_CHECKS)
 			.asString("{}")
@@ -101,6 +108,11 @@ public record EarlyChecks(ContainerDetails container) {
 		return areOn()
 				? results().stream().filter(Result::passed).findFirst().filter((one) -> one.start() < startPeriod())
 				: Optional.empty();
+	}
+
+	/** Finds the time of the quickest check that has passed. */
+	Optional<Long> findCost() {
+		return results().stream().filter(Result::passed).map((one) -> one.end() - one.start()).min(Long::compare);
 	}
 
 	/** Returns when the first check after an early one would usually have started. */

@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.recreation;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.StringJoiner;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -119,7 +120,8 @@ public final class StartupCheck {
 		}
 		if (failure != null) {
 			boolean showsLog = !failsCheck(failure.container()) && !failure.lastLines().isEmpty();
-			throw new DaemonError(CONFLICT, failure.reason(),
+			String early = new EarlyChecks(failure.container()).areOn() ? ". " + EarlyChecks.advice(List.of("it")) : "";
+			throw new DaemonError(CONFLICT, failure.reason() + early,
 					showsLog ? ReleasedPhrases.LAST_LINES + failure.lastLines() : "");
 		}
 	}

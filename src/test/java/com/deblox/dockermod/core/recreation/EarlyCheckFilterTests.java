@@ -6,6 +6,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,14 @@ class EarlyCheckFilterTests {
 			.isEqualTo(json(Objects.requireNonNullElse(sent, own)));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "0, 50, 500", "0, 900, 3600", "0, 9000, 5000", "120, 50, 1000", "300, 50, 0", "60, 900, 0" })
+	void createAsksLessOftenForALongStartOrACostlyCheck(int periodSeconds, long costMillis, long intervalMillis) {
+		JsonNode spec = json(MARKED.replace("%s", (periodSeconds > 0) ? "{'StartPeriod':" + periodSeconds + "s}" : "null"));
+		spec.withObjectProperty("Labels").put(Labels.EARLY_CHECKS, "{\"CheckTime\":" + costMillis * 1_000_000 + "}");
+		assertThat(create(spec, "{TEST}", "1.52").at("/Healthcheck/StartInterval").asLong(0)).isEqualTo(intervalMillis * 1_000_000);
+	}
+
 	@Test
 	void createWhenNoDeployAsksChangesNothing() {
 		JsonNode spec = json("{'Image':'web','Healthcheck':{TEST}}");
@@ -54,7 +63,7 @@ class EarlyCheckFilterTests {
 	@Test
 	void createWhenSpecHasTheTimesOfAnEarlierContainerFollowsTheNewImage() {
 		JsonNode first = create(json(MARKED.replace("%s", "null")), "{TEST}", "1.52");
-		assertThat(create(first, "{TEST,'StartPeriod':300s}", "1.52").path("Healthcheck")).isEqualTo(json("{FAST}"));
+		assertThat(create(first, "{TEST,'StartPeriod':60s}", "1.52").path("Healthcheck")).isEqualTo(json("{FAST}"));
 	}
 
 	@Test

@@ -236,7 +236,7 @@ public final class ProjectContainers {
 	public ServiceHealth health(ProjectId project, Map<String, List<ContainerSummary>> before, RequestContext context,
 			RunOutput progress) {
 		return new ServiceHealth(project, this.cluster, context, before, ServiceHealth.LIMIT, ServiceHealth.RESTARTS,
-				progress::conceal);
+				progress::conceal, () -> rowsOf(list(project, context)));
 	}
 
 	/** Inspects a listed container, and its image. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.core.recreation.Probations;
@@ -80,7 +83,9 @@ public final class ServiceHealth {
 
 	private final UnaryOperator<String> concealer;
 
-	private volatile boolean isOver;
+	private final Supplier<List<ContainerSummary>> all;
+
+private volatile boolean isOver;
 
 	/**
 	 * Prepares the wait.
@@ -88,9 +93,10 @@ public final class ServiceHealth {
 	 * @param limit the time for the health checks
 	 * @param restarts the time in which a container may restart
 	 * @param concealer hides the secrets in a text, which it would miss after a cut
+	 * @param all lists the containers that the project has now
 	 */
 	ServiceHealth(ProjectId project, Engine cluster, RequestContext context, Map<String, List<ContainerSummary>> before,
-			Duration limit, Duration restarts, UnaryOperator<String> concealer) {
+			Duration limit, Duration restarts, UnaryOperator<String> concealer, Supplier<List<ContainerSummary>> all) {
 		this.project = project;
 		this.client = new EngineClient((request) -> {
 			if (this.isOver) {
@@ -107,6 +113,7 @@ public final class ServiceHealth {
 		this.limit = limit;
 		this.restarts = restarts;
 		this.concealer = concealer;
+this.all = all;
 	}
 
 	/**
@@ -254,7 +261,7 @@ public final class ServiceHealth {
 		// a rollback removes the container, and the cause can stand before a long stack
 		// trace
 		String log = failure.lastLines().isEmpty() ? "" : new StartupCheck(this.client).lastLines(container, LOG_LINES);
-		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container)
+		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container) + nameEarlyChecks(container)
 				+ (log.isEmpty() ? "" : ". Its last lines:\n" + RunOutput.endOf(
 						this.concealer.apply(log).lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")),
 						LONGEST_LOG));
@@ -266,6 +273,24 @@ public final class ServiceHealth {
 		}
 		return isRestarted(container) ? ". If it needs another service first, name that in depends_on"
 				: mayBeStarting(container) ? ". If it only starts slowly, give its health check a start_period" : "";
+	}
+
+	/** A container can also fail because a service that it waits for has passed too soon. */
+	private String nameEarlyChecks(ContainerDetails failed) {
+		List<String> awaited = Dependency.allOf(failed).stream().filter((one) -> one.condition().equals(Dependency.HEALTHY)).map(Dependency::service).toList();
+		Set<String> services = new TreeSet<>();
+		if (new EarlyChecks(failed).areOn()) {
+			services.add(failed.label(Labels.SERVICE));
+		}
+		try {
+			if (!awaited.isEmpty()) {
+				this.all.get().stream().filter(EarlyChecks::wereAddedTo).map((row) -> row.label(Labels.SERVICE)).filter(awaited::contains).forEach(services::add);
+			}
+		}
+		catch (EngineException ex) {
+			// the list only explains the error
+		}
+		return services.isEmpty() ? "" : ". " + EarlyChecks.advice(services);
 	}
 
 	private static String cut(String text) {

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.recreation.EarlyCheckChoice;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
@@ -72,6 +74,7 @@ final class NewReplicas {
 
 	ReplicaGate.Template template(String service) {
 		ImageDetails image = plannedImage(service);
+EarlyCheckChoice early = new EarlyCheckChoice(image, this.run.model().isNeeded(service, Dependency.HEALTHY));
 		return new ReplicaGate.Template(this.journal.id(), this.run.model().dependencies(service), image,
 				() -> !image.isMissing() && !this.images.find(this.run.model().imageOf(service), this.run.context())
 					.id()
@@ -79,8 +82,10 @@ final class NewReplicas {
 				(this.run.model().dependencies(service).isEmpty() && this.run.starts(service)
 						&& !this.run.model().service(service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
 				this.run.model().service(service).has("container_name"), this.run.formerVolumes(),
-				this.run.starts(service));
-	}
+				this.run.starts(service),
+// a restore can have emptied the volumes of the old replica
+(spec, old) -> early.applyTo(spec, (this.run.data() == null) ? old : null));
+}
 
 	/**
 	 * The hash of a service that shares a namespace covers the id of the other container.

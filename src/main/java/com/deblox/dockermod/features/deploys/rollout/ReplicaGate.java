@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -27,7 +28,6 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.LostReplicas;
-import com.deblox.dockermod.core.recreation.EarlyChecks;
 import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -135,14 +135,14 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
 			}
 		}
-		EarlyChecks.request(spec);
 		AnonymousVolumes.restore(this.template.formerVolumes(), spec);
 		ContainerDetails old = slot.old();
 		if (old != null) {
 			AnonymousVolumes.inherit(old, this.template.image(), spec);
 		}
 
-		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
+		this.template.earlyChecks().accept(spec, old);
+String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
 				.withHeader(LostReplicas.PLANNED, "1")
@@ -180,10 +180,11 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 * 2.29.3, the hash covers the dependencies, which compose drops for a single service
 	 * @param hasFixedName whether the service has {@code container_name}
 	 * @param starts whether the daemon gets their starts
+	 * @param earlyChecks gets each spec, and the replica that it replaces
 	 */
 	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, BooleanSupplier hasTagMoved,
 			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes,
-			boolean starts) {
+			boolean starts, BiConsumer<ObjectNode, @Nullable ContainerDetails> earlyChecks) {
 
 	}
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -22,12 +23,13 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Dependency;
-import com.deblox.dockermod.core.recreation.EarlyChecks;
+import com.deblox.dockermod.core.recreation.EarlyCheckChoice;
 import com.deblox.dockermod.core.recreation.Probations;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ServiceHealth;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -52,6 +54,8 @@ public final class WholeStart {
 
 	private final ProjectContainers containers;
 
+private final DeployImages images;
+
 	/** The hosts of the new containers, which the index may not show yet. */
 	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
 
@@ -62,11 +66,12 @@ public final class WholeStart {
 
 	private volatile boolean isCutOff;
 
-	WholeStart(DeployRun run, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers) {
+	WholeStart(DeployRun run, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers, DeployImages images) {
 		this.run = run;
 		this.journal = journal;
 		this.compose = compose;
 		this.containers = containers;
+this.images = images;
 	}
 
 	/**
@@ -203,7 +208,8 @@ public final class WholeStart {
 
 	private EngineRequest complete(EngineRequest create) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
-		EarlyChecks.request(spec);
+		CreateRequest request = new CreateRequest(spec);
+new EarlyCheckChoice(this.images.find(request.image(), this.run.context()), this.run.model().isNeeded(request.label(Labels.SERVICE), Dependency.HEALTHY)).applyTo(spec, null);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
 		return create.withBody(JsonMapper.shared().writeValueAsBytes(spec));
 	}

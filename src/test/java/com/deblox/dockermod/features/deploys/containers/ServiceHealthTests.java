@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
@@ -28,6 +29,8 @@ class ServiceHealthTests {
 
 	private static final ContainerSummary ROW = new ContainerSummary(JsonMapper.shared().readTree("""
 			{"Id": "a1", "Names": ["/shop-web-1"], "State": "running", "Status": "Exited (3) 1 second ago"}"""));
+
+	private static final ContainerSummary EARLY = new ContainerSummary(JsonMapper.shared().valueToTree(Map.of("Labels", Map.of(Labels.SERVICE, "db", Labels.EARLY_CHECKS, "{\"StartInterval\":1}"))));
 
 	private static final String HEALTHY = "'Running': true, 'Health': {'Status': 'healthy'}";
 
@@ -48,6 +51,12 @@ class ServiceHealthTests {
 	@Test
 	void awaitWhenContainerExitsHasItsCodeAndLog() {
 		assertThat(await(0, EXITED)).isEqualTo("The container shop-web-1 has failed: it ended with exit code 3" + LOG);
+	}
+
+	@Test
+	void awaitWhenContainerFailsAfterEarlyChecksNamesThemAndTheirSetting() {
+		this.engine.answers((request) -> this.engine.answer(200, request.path().segments().contains("logs") ? "" : JsonMapper.shared().writeValueAsString(Map.of("Id", "a1", "Name", "/shop-web-1", "State", Map.of("Status", "exited", "ExitCode", 3), "Config", Map.of("Healthcheck", Map.of("StartInterval", 1), "Labels", Map.of(Labels.SERVICE, "web", Labels.DEPENDS_ON, "db:service_healthy:false", Labels.EARLY_CHECKS, EARLY.label(Labels.EARLY_CHECKS)))))));
+		assertThat(failure()).contains("exit code 3", "checked db and web earlier", "early checks off", "start_interval");
 	}
 
 	@Test
@@ -139,7 +148,7 @@ class ServiceHealthTests {
 
 	private ServiceHealth health() {
 		return new ServiceHealth(new ProjectId("shop", this.owner, "node1"), this.engine, Requests.ORIGIN, this.before,
-				Duration.ZERO, this.restarts, (text) -> text.replace(SECRET, "***"));
+				Duration.ZERO, this.restarts, (text) -> text.replace(SECRET, "***"), () -> List.of(EARLY));
 	}
 
 }

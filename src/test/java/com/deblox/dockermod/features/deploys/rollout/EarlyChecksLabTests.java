@@ -53,17 +53,17 @@ class EarlyChecksLabTests extends LabTests {
 		composeUp();
 		assertThat(times()).isEqualTo("3600 0 0");
 		this.shop.deploy("--force-recreate");
-		assertThat(times()).isEqualTo("3600 3600 0.5");
+		assertThat(times()).isEqualTo("3600 3600 5");
 		List<String> deployed = DeployLab.containers();
 		composeUp();
 		this.shop.deploy();
 		assertThat(DeployLab.containers()).isEqualTo(deployed);
 
-		build("--interval=2h --start-period=5m");
+		build("--interval=2h --start-period=1m");
 		this.shop.run("update", "shop-web-1");
-		assertThat(times()).isEqualTo("7200 300 0.5");
+		assertThat(times()).isEqualTo("7200 60 0.5");
 		this.shop.run("move", "shop", host().equals("node3") ? "node2" : "node3");
-		assertThat(times()).isEqualTo("7200 300 0.5");
+		assertThat(times()).isEqualTo("7200 60 0.5");
 	}
 
 	@Test
@@ -116,6 +116,30 @@ class EarlyChecksLabTests extends LabTests {
 			this.shop.deploy();
 		}
 		assertThat(DeployLab.containers()).hasSize(4).allMatch((one) -> one.endsWith("running"));
+	}
+
+	@Test
+	@Tag("release-variants")
+	void firstStartOnEmptyStorageGetsNoCheckBeforeComposeWould() throws IOException {
+		this.shop.write("compose.yaml", """
+				services:
+				  web:
+				    image: busybox
+				    command: [sh, -c, '[ -e /data/ready ] || { sleep 16; [ ! -e /data/cookie ] && touch /data/ready; } && sleep 1000']
+				    stop_signal: SIGKILL
+				    volumes: ['data:/data', /more]
+				    healthcheck: {test: touch /data/cookie}
+				  migrate:
+				    image: busybox
+				    command: test -e /data/ready
+				    volumes: ['data:/data']
+				    depends_on: {web: {condition: service_healthy}}
+				volumes: {data: }
+				""");
+		this.shop.deploy();
+		assertThat(times()).isEqualTo("0 0 0");
+		this.shop.deploy("--force-recreate");
+		assertThat(times()).startsWith("0 30 ");
 	}
 
 	private String fail(String command) throws IOException {
