@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.schedules;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,7 +26,15 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 	/** A run starts at most this long after it could have started. */
 	static final Duration GRACE = Duration.ofHours(1);
 
-	private CronTimes times() {
+	private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(15);
+
+	private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
+	Key key() {
+return new Key(this.project, this.service);
+}
+
+private CronTimes times() {
 		return CronTimes.parse(this.schedule.cron(), ZoneId.of(this.schedule.zone()));
 	}
 
@@ -44,14 +53,18 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 		return times().after(done());
 	}
 
-	boolean isDue(Instant now) {
+	boolean isDueTwice(Instant now) {
+return next().flatMap(times()::after).filter((time) -> !time.isAfter(now)).isPresent();
+}
+
+boolean isDue(Instant now) {
 		return next().filter((time) -> !time.isAfter(now)).isPresent();
 	}
 
 	/**
 	 * Returns the records to write, in their order. Of several due times, only the last
-	 * can run.
-	 */
+	 * can run. There are none while it waits.
+*/
 	List<Step> decide(Instant now, Facts facts) {
 		CronTimes times = times();
 		Instant last = null;
@@ -63,26 +76,49 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 			last = time;
 			count++;
 		}
-		if (last == null) {
+		if (last == null || (facts.running() != null && findAttempt().filter((run) -> run.result() == null).isPresent())) {
 			return List.of();
 		}
-		if (facts.isStopped()) {
+		// a project also looks stopped while the only service that the job needs restarts
+		if (facts.isStopped() && this.schedule.needs().isEmpty()) {
 			return List.of(new Step(RunRecord.State.PAUSED, last, ""));
 		}
-		if (last.plus(GRACE).isBefore(now) && !facts.hasWaited()) {
-			return List.of(missed(last, count, facts));
+		Instant end = Collections.max(List.of(last, facts.delay().heldUntil())).plus(GRACE);
+		if (end.isBefore(now)) {
+			return List.of(missed(last, end, count, facts));
 		}
-		Step step = (facts.running() != null)
-				? new Step(RunRecord.State.SKIPPED, last, facts.running() + " had not ended")
-				: new Step(RunRecord.State.STARTING, last, "");
-		return (missed != null) ? List.of(missed(missed, count - 1, facts), step) : List.of(step);
+		return Stream.concat((missed != null) ? Stream.of(missed(missed, last, count - 1, facts)) : Stream.empty(), decideLast(last, now, facts).stream()).toList();
 	}
 
-	private Step missed(Instant last, int count, Facts facts) {
-		return new Step(RunRecord.State.MISSED, last,
-				(facts.hasWaited() ? "the project was being changed or saved"
-						: findAbsent(last, facts) + " was unavailable, or a clock has jumped")
-						+ ((count > 1) ? " (" + count + " runs)" : ""));
+	private Optional<Step> decideLast(Instant due, Instant now, Facts facts) {
+		if (facts.running() != null && !facts.isStopped()) {
+			return Optional.of(new Step(RunRecord.State.SKIPPED, due, facts.running() + " had not ended"));
+		}
+		boolean pauses = findFailedStart(due).map((result) -> Instant.ofEpochMilli(result.time())).filter((failed) -> Duration.between(failed, now).abs().toSeconds() < Math.clamp(Duration.between(due, failed).toSeconds(), SHORTEST_PAUSE.toSeconds(), LONGEST_PAUSE.toSeconds())).isPresent();
+		return (facts.obstacle() != null || pauses) ? Optional.empty() : Optional.of(new Step(RunRecord.State.STARTING, due, ""));
+	}
+
+	/** Finds the newest record of the schedule. */
+	Optional<RunRecord> findLast() {
+		return this.runs.stream().filter((run) -> run.cause().schedule() == this.schedule.since()).findFirst();
+	}
+
+	private Optional<RunRecord> findAttempt() {
+		return findLast().filter((run) -> run.cause().leavesDue());
+	}
+
+	private Optional<RunRecord.Result> findFailedStart(Instant due) {
+		return findAttempt().filter((run) -> run.state() == RunRecord.State.FAILED && next().equals(Optional.of(due))).map(RunRecord::result);
+	}
+
+	/** Gives up a time that could have run until some end. */
+	private Step missed(Instant due, Instant end, int count, Facts facts) {
+		if (facts.isStopped()) {
+			return new Step(RunRecord.State.PAUSED, due, "");
+		}
+		String reason = (facts.delay().since().isBefore(end) ? Optional.of(facts.delay().reason()) : findFailedStart(due).map(RunRecord.Result::reason))
+			.orElseGet(() -> findAbsent(due, facts) + " was unavailable, or a clock has jumped");
+		return new Step(RunRecord.State.MISSED, due, reason + ((count > 1) ? " (" + count + " runs)" : ""));
 	}
 
 	/** Names the home of that time. The present one is not to blame if it was up. */
@@ -123,14 +159,44 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 	/**
 	 * What the cluster knows about the project.
 	 *
-	 * @param hasWaited whether a change of the project has held the run up until now
+	 * @param isStopped whether somebody has stopped it
+	 * @param obstacle what a run has to wait for now
 	 * @param running the name of a run of the service that has not ended
 	 * @param upSince the time since which its home is up, if it is
 	 */
-	record Facts(boolean isStopped, boolean hasWaited, @Nullable String running, @Nullable Instant upSince) {
+	record Facts(boolean isStopped, @Nullable String obstacle, Delay delay, @Nullable String running, @Nullable Instant upSince) {
 	}
 
-	/** What becomes of one time of the schedule. */
+	/**
+	 * What has kept a due run from starting.
+	 *
+	 * @param reason the latest one, as a clause
+	 * @param heldUntil the end of the last change of the project, from which the grace counts
+	 */
+	record Delay(String reason, Instant since, boolean isHeld, Instant heldUntil) {
+
+		static final Delay NONE = new Delay("", Instant.MAX, false, Instant.MIN);
+
+		Delay because(String latest, Instant now) {
+			return new Delay(latest, Collections.min(List.of(this.since, now)), this.isHeld, this.heldUntil);
+		}
+
+		Delay held(boolean isHeldNow, Instant now) {
+			Delay next = new Delay(this.reason, this.since, isHeldNow, this.isHeld ? now : this.heldUntil);
+			return isHeldNow ? next.because("the project was being changed or saved", now) : next;
+		}
+
+		Delay attempted() {
+			return new Delay("", Instant.MAX, false, this.heldUntil);
+		}
+
+	}
+
+	/** Names a job at any moment. */
+record Key(ProjectId project, String service) {
+}
+
+/** What becomes of one time of the schedule. */
 	record Step(RunRecord.State state, Instant due, String reason) {
 	}
 

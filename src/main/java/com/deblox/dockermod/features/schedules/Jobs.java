@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords records, Nodes nodes,
 		Clock clock) implements NextRuns, ProblemSource {
 
+	/** Docker gives this code to the containers that it finds dead when it starts. */
+	private static final int LOST_EXIT_CODE = 255;
+
 	Stream<Job> all() {
 		return this.catalog.schedules()
 			.entrySet()
@@ -44,11 +49,48 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 
 	/** Whether none of the project's replicas runs. */
 	boolean isStopped(Job job) {
-		return !job.schedule().standalone() && this.catalog.indexed(job.project())
-			.stream()
-			.noneMatch((entry) -> (entry.isRunning() || entry.state().equals("restarting"))
-					&& Stream.ofNullable(ReplicaTrait.of(entry))
-						.noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)));
+		return !job.schedule().standalone() && replicasOf(job).noneMatch(Jobs::isActive);
+	}
+
+	private static boolean isActive(ContainerEntry replica) {
+		return replica.isRunning() || replica.state().equals("restarting");
+	}
+
+	private Stream<ContainerEntry> replicasOf(Job job) {
+		return this.catalog.indexed(job.project()).stream().filter((entry) -> Stream.ofNullable(ReplicaTrait.of(entry)).noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)));
+	}
+
+	/** Whether a stopped project has ended with its host or its Docker, for all that is known, and not by somebody's wish. */
+	boolean isInterrupted(Job job) {
+		Instant upSince = findUpSince(job.project());
+		boolean wasDown = upSince != null && job.next().filter(upSince.plus(Scheduler.SETTLING)::isAfter).isPresent();
+		return job.findLast().filter((run) -> run.state() == RunRecord.State.PAUSED).isEmpty()
+				&& replicasOf(job).anyMatch((replica) -> wasDown || Objects.equals(replica.exitCode(), LOST_EXIT_CODE));
+	}
+
+	/** Names what a run would have to wait for, as in {@code db to be healthy}. */
+	@Nullable String findObstacle(Job job) {
+		if (isStopped(job)) {
+			return "the project's containers to start";
+		}
+		return job.schedule().needs().entrySet().stream().flatMap((need) -> Stream.ofNullable(findObstacle(job, need.getKey(), need.getValue()))).findFirst().orElse(null);
+	}
+
+	private @Nullable String findObstacle(Job job, String service, String condition) {
+		List<ContainerEntry> replicas = replicasOf(job).filter((one) -> service.equals(one.labels().get(Labels.SERVICE))).toList();
+		if (condition.equals(Dependency.COMPLETED)) {
+			// a prune removes the container of an init service
+			return replicas.stream().anyMatch((one) -> isActive(one) || Objects.requireNonNullElse(one.exitCode(), 0) != 0) ? service + " to succeed" : null;
+		}
+		List<ContainerEntry> running = replicas.stream().filter(ContainerEntry::isRunning).toList();
+		if (running.isEmpty()) {
+			return service + " to start";
+		}
+		List<ContainerEntry> reached = running.stream().filter((one) -> Stream.ofNullable(this.nodes.find(one.node())).anyMatch((host) -> host.state() == NodeState.UP)).toList();
+		if (reached.isEmpty()) {
+			return running.getFirst().node() + ", the host of " + service;
+		}
+		return (condition.equals(Dependency.HEALTHY) && reached.stream().noneMatch((one) -> one.health() == null || "healthy".equals(one.health()))) ? service + " to be healthy" : null;
 	}
 
 	/**
@@ -82,7 +124,7 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 	public List<Next> of(ProjectId project) {
 		return all().filter((job) -> job.project().equals(project))
 			.map((job) -> new Next(job.service(), job.schedule().cron(), job.schedule().zone(),
-					isStopped(job) ? null : job.next().map(Instant::toString).orElse(null)))
+					isStopped(job) ? null : job.next().map(Instant::toString).orElse(null), (job.isDue(this.clock.instant()) && !isStopped(job)) ? findObstacle(job) : null))
 			.toList();
 	}
 

@@ -1,10 +1,14 @@
 package com.deblox.dockermod.features.schedules;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -28,8 +32,7 @@ final class Scheduler implements AutoCloseable {
 	/** In this time, a restarted node is back, and a host has started its containers. */
 	static final Duration SETTLING = Duration.ofMinutes(1);
 
-	/** Each start runs compose. The further ones stay due. */
-	private static final int AT_ONCE = 4;
+	
 
 	private static final Logger logger = LoggerFactory.getLogger(Scheduler.class);
 
@@ -41,13 +44,9 @@ final class Scheduler implements AutoCloseable {
 
 	private final Executor threads;
 
-	/**
-	 * The owners for whom a thread starts runs, so that none of them holds up the others.
-	 */
-	private final Set<String> busy = ConcurrentHashMap.newKeySet();
+	private final StartTurns turns = new StartTurns();
 
-	/** The project and the service of each due job that a change has held up. */
-	private final Set<List<Object>> waiting = ConcurrentHashMap.newKeySet();
+	private final Map<Job.Key, Job.Delay> delays = new ConcurrentHashMap<>();
 
 	private final BackgroundTask task = BackgroundTask.of("schedules", this::startDue).every(INTERVAL);
 
@@ -71,18 +70,12 @@ final class Scheduler implements AutoCloseable {
 			.filter((project) -> !this.jobs.directory().isKnown(project.home()))
 			.forEach(this::follow);
 		List<Job> due = all.stream().filter((job) -> job.isDue(this.jobs.clock().instant())).toList();
-		this.waiting.retainAll(due.stream().map(Scheduler::keyOf).toList());
+		this.delays.keySet().retainAll(due.stream().map(Job::key).toList());
 		due.stream()
-			.filter(this::isReady)
+			.filter((job) -> !decide(job).isEmpty())
+			.sorted(Comparator.comparing((job) -> job.next().orElseThrow()))
 			.collect(Collectors.groupingBy((job) -> job.project().owner()))
-			.forEach((owner, own) -> {
-				if ((owner.isEmpty() || this.busy.size() < AT_ONCE) && this.busy.add(owner)) {
-					this.threads.execute(() -> {
-						own.forEach(this::attempt);
-						this.busy.remove(owner);
-					});
-				}
-			});
+			.forEach((owner, own) -> this.threads.execute(() -> own.forEach(this::attempt)));
 	}
 
 	/**
@@ -97,8 +90,25 @@ final class Scheduler implements AutoCloseable {
 		return heir != null;
 	}
 
-	private static List<Object> keyOf(Job job) {
-		return List.of(job.project(), job.service());
+	private void note(Job job, UnaryOperator<Job.Delay> change) {
+		this.delays.compute(job.key(), (same, known) -> change.apply(Objects.requireNonNullElse(known, Job.Delay.NONE)));
+	}
+
+	/** Returns the steps that this node can take now, and notes what it waits for. */
+	private List<Job.Step> decide(Job job) {
+		if (!isReady(job)) {
+			return List.of();
+		}
+		Instant now = this.jobs.clock().instant();
+		Job.Delay before = this.delays.getOrDefault(job.key(), Job.Delay.NONE);
+		String obstacle = this.jobs.findObstacle(job);
+		if (obstacle != null) {
+			note(job, (delay) -> delay.because("it waited in vain for " + obstacle, now));
+		}
+		else if (this.turns.has(job.key()) && job.findLast().filter((run) -> run.state() == RunRecord.State.STARTING).isPresent() && job.isDueTwice(now)) {
+			note(job, (delay) -> delay.because("the run before it was still starting", now));
+		}
+		return job.decide(now, new Job.Facts(this.jobs.isStopped(job) && !this.jobs.isInterrupted(job), obstacle, before, this.jobs.findRunning(job), this.jobs.findUpSince(job.project())));
 	}
 
 	private boolean isReady(Job job) {
@@ -106,8 +116,9 @@ final class Scheduler implements AutoCloseable {
 		if (self == null || !self.isTracked() || self.leaving() || !isOwn(job, self)) {
 			return false;
 		}
-		if (this.holds.isChanging(job.project().owner(), job.project().name())) {
-			this.waiting.add(keyOf(job));
+		boolean isHeld = this.holds.isChanging(job.project().owner(), job.project().name());
+		note(job, (delay) -> delay.held(isHeld, this.jobs.clock().instant()));
+		if (isHeld) {
 			return false;
 		}
 		// a node that has just started may not know yet what runs, or who has stood in
@@ -146,10 +157,15 @@ final class Scheduler implements AutoCloseable {
 
 	/** Reads the job again, because the starts before it have taken time. */
 	private void attempt(Job found) {
+		Instant now = this.jobs.clock().instant();
+		if (!this.turns.take(found.key(), now)) {
+			note(found, (delay) -> (delay.reason().isEmpty() && !this.turns.has(found.key())) ? delay.because("too many other jobs were starting", now) : delay);
+			return;
+		}
 		try {
 			this.jobs.records().refresh();
 			this.jobs.all()
-				.filter((job) -> keyOf(job).equals(keyOf(found)) && isReady(job))
+				.filter((job) -> job.key().equals(found.key()))
 				.findFirst()
 				.ifPresent(this::run);
 		}
@@ -157,13 +173,15 @@ final class Scheduler implements AutoCloseable {
 			logger.warn("The scheduled service {} of {} has not started: {}", found.service(), found.project().name(),
 					ex.toString());
 		}
+finally {
+this.turns.release(found.key());
+}
 	}
 
 	private void run(Job job) {
-		Job.Facts facts = new Job.Facts(this.jobs.isStopped(job), this.waiting.remove(keyOf(job)),
-				this.jobs.findRunning(job), this.jobs.findUpSince(job.project()));
-		for (Job.Step step : job.decide(this.jobs.clock().instant(), facts)) {
+		for (Job.Step step : decide(job)) {
 			if (step.state() == RunRecord.State.STARTING) {
+				note(job, Job.Delay::attempted);
 				this.oneOffs.start(job.project(), job.service(), job.causeOf(step),
 						ProjectStarts.asOwner(job.project().owner(), RequestContext.ofNode()));
 			}

@@ -5,14 +5,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.ProjectScene;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -24,6 +27,9 @@ import com.deblox.dockermod.features.problems.Problem;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.ArgumentMatchers.eq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -57,7 +63,9 @@ class SchedulerTests {
 
 	private NodeState ofHome = NodeState.UP;
 
-	private Instant homeSince = Instant.EPOCH;
+	private Map<String, String> needs = Map.of();
+
+private Instant homeSince = Instant.EPOCH;
 
 	private RunRecord.@Nullable State outcome = RunRecord.State.SUCCEEDED;
 
@@ -78,7 +86,7 @@ class SchedulerTests {
 
 	private void schedule(boolean failsOver) {
 		given(this.catalog.schedules()).willReturn(Map.of(SHOP, Map.of("report",
-				new Schedule("0 3 * * *", "UTC", "", failsOver, false, time("1T00:00").toEpochMilli()))));
+				new Schedule("0 3 * * *", "UTC", "", failsOver, false, time("1T00:00").toEpochMilli(), this.needs))));
 	}
 
 	private void setReplica(String state) {
@@ -206,6 +214,66 @@ class SchedulerTests {
 		setReplica("running");
 		assertThat(tick(on("home"), "1T03:10")).containsExactly("paused");
 		assertThat(problems()).isEmpty();
+	}
+
+	private void setDatabase(String state, @Nullable String health, @Nullable Integer exitCode) {
+		given(this.catalog.indexed(SHOP)).willReturn(List.of(new ContainerEntry("1", new NodeName("home"), List.of("db"), "", state, health, exitCode, 0, Map.of(Labels.SERVICE, "db"), 1, List.of(), List.of())));
+	}
+
+	private void assertMissed(String reason) {
+		then(this.records).should().omit(any(), any(), any(), any(), eq(RunRecord.State.MISSED), eq(reason));
+	}
+
+	@Test
+	void startDueWaitsForItsDependencyWithinTheGrace() {
+		this.needs = Map.of("db", Dependency.HEALTHY);
+		schedule(false);
+		Scheduler scheduler = on("home");
+		setDatabase("exited", null, 0);
+		assertThat(tick(scheduler, "1T03:00")).isEmpty();
+		setDatabase("running", "starting", null);
+		assertThat(tick(scheduler, "1T03:01")).isEmpty();
+		assertThat(jobsOn("a").of(SHOP).getFirst().waitsFor()).isEqualTo("db to be healthy");
+		setDatabase("running", "healthy", null);
+		assertThat(tick(scheduler, "1T03:59", "1T04:00")).containsExactly("succeeded");
+		setDatabase("running", "unhealthy", null);
+		assertThat(tick(scheduler, "2T03:00", "2T04:01")).containsExactly("succeeded", "missed");
+		assertMissed("it waited in vain for db to be healthy");
+		setDatabase("exited", null, 0);
+		assertThat(tick(scheduler, "3T03:00", "3T04:01")).containsExactly("succeeded", "missed", "paused");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1T01:00, 255", "1T03:05, 0" })
+	void startDueAfterARebootWaitsForTheProjectAndReportsItsLoss(String back, int exitCode) {
+		this.homeSince = time(back);
+		setDatabase("exited", null, exitCode);
+		Scheduler scheduler = on("home");
+		assertThat(tick(scheduler, "1T03:10")).isEmpty();
+		assertThat(tick(scheduler, "1T04:01")).containsExactly("missed");
+		assertMissed("it waited in vain for the project's containers to start");
+	}
+
+	@Test
+	void startDueRepeatsAStartWithoutAContainerWithGrowingPauses() {
+		willAnswer((call) -> {
+			RunRecord.Cause cause = call.getArgument(2);
+			return this.runs.add(new RunRecord(SHOP, "report", "run", this.runs.size(), new RunRecord.Cause("schedule", cause.schedule(), cause.due() - 1, 0), 0, "home", "", new RunRecord.Result(RunRecord.State.FAILED, this.clock.instant().toEpochMilli(), null, "Docker is down"), 0));
+		}).given(this.oneOffs).start(any(), any(), any(), any());
+		assertThat(tick(on("home"), "1T03:00", "1T03:00")).hasSize(1);
+		assertThat(tick(on("home"), "1T03:10", "1T03:14")).hasSize(2);
+		assertThat(tick(on("home"), "1T03:15", "1T04:01", "1T04:10")).containsExactly("failed", "failed", "failed", "missed");
+		assertMissed("Docker is down");
+	}
+
+	@Test
+	void startDueDuringASlowStartStartsTheOtherJobsOfItsOwner() {
+		Function<String, Schedule> at = (cron) -> new Schedule(cron, "UTC", "", false, false, time("1T00:00").toEpochMilli(), Map.of());
+		given(this.catalog.schedules()).willReturn(Map.of(SHOP, Map.of("slow", at.apply("59 2 * * *"), "report", at.apply("0 3 * * *"))));
+		Scheduler scheduler = on("home");
+		willAnswer((call) -> tick(scheduler, "1T03:00")).given(this.oneOffs).start(any(), eq("slow"), any(), any());
+		assertThat(tick(scheduler, "1T02:59")).containsExactly("succeeded");
+		then(this.oneOffs).should().start(any(), eq("slow"), any(), any());
 	}
 
 }

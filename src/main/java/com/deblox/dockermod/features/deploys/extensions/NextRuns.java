@@ -15,9 +15,10 @@ public interface NextRuns {
 	 * A schedule, as clients read it.
 	 *
 	 * @param next {@code null} while the project is stopped
+	 * @param waitsFor what keeps a due run from starting
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Next(String service, String schedule, String timezone, @Nullable String next) {
+	record Next(String service, String schedule, String timezone, @Nullable String next, @Nullable String waitsFor) {
 	}
 
 }

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys.extensions;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 import com.deblox.dockermod.base.formats.ComposeService;
@@ -8,6 +9,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -19,10 +21,15 @@ import tools.jackson.databind.json.JsonMapper;
  * @param standalone whether its project has no service that keeps running
  * @param since the time from which the service has had these times, in milliseconds since
  * 1970
+ * @param needs the condition of each service that a run waits for
  */
-public record Schedule(String cron, String zone, String timeout, boolean failsOver, boolean standalone, long since) {
+public record Schedule(String cron, String zone, String timeout, boolean failsOver, boolean standalone, long since, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> needs) {
 
 	private static final String NEVER = "never";
+
+	public Schedule {
+		needs = Objects.requireNonNullElse(needs, Map.of());
+	}
 
 	/**
 	 * Reads the schedules of a project by their services, without a check of their times.
@@ -37,7 +44,7 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 			String zone = service.labels().getOrDefault(Labels.SCHEDULE_ZONE, "UTC");
 			Schedule had = before.get(service.name());
 			all.put(service.name(), new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), failsOver(service),
-					standalone, (had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now));
+					standalone, (had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now, needsOf(service, model)));
 		});
 		return all;
 	}
@@ -53,7 +60,7 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 	public static Map<String, Schedule> ended(Map<String, Schedule> all) {
 		Map<String, Schedule> ended = new TreeMap<>(all);
 		ended.replaceAll(
-				(service, one) -> new Schedule(NEVER, one.zone, one.timeout, one.failsOver, one.standalone, one.since));
+				(service, one) -> new Schedule(NEVER, one.zone, one.timeout, one.failsOver, one.standalone, one.since, one.needs));
 		return ended;
 	}
 
@@ -61,6 +68,16 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 		return ReschedulePolicy.askedIn(JsonMapper.shared()
 			.valueToTree(Map.of("Labels", service.labels(), "Env",
 					service.environment().keySet()))) == ReschedulePolicy.AVAILABLE;
+	}
+
+	private static Map<String, String> needsOf(ComposeService service, ComposeModel model) {
+		Map<String, String> needs = new TreeMap<>();
+		service.json().path("depends_on").forEachEntry((other, need) -> {
+			if (need.path("required").asBoolean(true) && model.service(other).replicas() > 0) {
+				needs.put(other, need.path("condition").asString(""));
+			}
+		});
+		return needs;
 	}
 
 }

@@ -119,7 +119,8 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 		}
 		catch (DaemonError | EngineException ex) {
 			if (!(ex instanceof EngineException failure && failure.errorCode().mayHaveHappened())) {
-				this.records.end(run, RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage());
+				// only the daemon's own refusal uses up the time of a schedule
+this.records.end((ex instanceof DaemonError) ? run : run.unspent(), RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage());
 			}
 			throw ex;
 		}

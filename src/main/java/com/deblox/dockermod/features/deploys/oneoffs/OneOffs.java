@@ -25,6 +25,7 @@ import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.CopiedFiles;
@@ -35,9 +36,10 @@ import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import org.jspecify.annotations.Nullable;
-import org.springframework.modulith.NamedInterface;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.modulith.NamedInterface;
 
 /**
  * Sends the request for a one-off container to the nodes that do the work, and takes it
@@ -62,8 +64,10 @@ public final class OneOffs {
 
 	private final RunRecords records;
 
+private final Holds holds;
+
 	OneOffs(Cluster cluster, ProjectPlaces places, ProjectContainers containers, TaskContainers tasks,
-			OneOffContainers own, DatabaseGuard guard, RunRecords records) {
+			OneOffContainers own, DatabaseGuard guard, RunRecords records, Holds holds) {
 		this.cluster = cluster;
 		this.places = places;
 		this.containers = containers;
@@ -71,6 +75,7 @@ public final class OneOffs {
 		this.own = own;
 		this.guard = guard;
 		this.records = records;
+this.holds = holds;
 	}
 
 	static String nameFor(ProjectId project, String service) {
@@ -123,7 +128,7 @@ public final class OneOffs {
 	public EngineResponse open(ProjectId project, OneOffCommand command, @Nullable ContainerSummary replica, String by,
 			RequestContext context) {
 		Function<String, EngineResponse> create = (name) -> (replica == null)
-				? openTask(project, name, command, context)
+				? openTask(createTask(project, name, command, context), project, name, command, context)
 				: send(ProjectContainers.nodeOf(replica),
 						ComposeVerb.ONE_OFF.path().with("name", name).with("replica", replica.id()), project, command,
 						context);
@@ -139,17 +144,30 @@ public final class OneOffs {
 	/** Starts the own command of a service, detached. A failure is also in its record. */
 	public void start(ProjectId project, String service, RunRecord.Cause cause, RequestContext context) {
 		OneOffCommand command = new OneOffCommand(service, List.of(), List.of(), null, null, null, false, true, false);
-		this.records
-			.start(project, service, cause, this.cluster.self(), (name) -> openTask(project, name, command, context))
-			.close();
+		this.records.start(project, service, cause, this.cluster.self(), (name) -> {
+			TaskContainers.Created created = createTask(project, name, command, context);
+			// a backup that has begun meanwhile may have stopped its database
+			if (this.holds.isChanging(project.owner(), project.name())) {
+				this.records.findStarting(project, name).ifPresent((run) -> this.records.end(run, RunRecord.State.PAUSED, null, ""));
+				this.containers.client(context).removeWithVolumes(created.id());
+			}
+			else {
+				this.records.spend(project, name);
+				openTask(created, project, name, command, context).close();
+			}
+			return created;
+		});
 	}
 
-	private EngineResponse openTask(ProjectId project, String name, OneOffCommand command, RequestContext context) {
-		TaskContainers.Created created = JsonMapper.shared()
+	private TaskContainers.Created createTask(ProjectId project, String name, OneOffCommand command, RequestContext context) {
+		return JsonMapper.shared()
 			.readValue(send(runnerOf(project, context), ComposeVerb.TASK.path().with("name", name), project, command,
 					context)
 				.takeBody(), TaskContainers.Created.class);
-		Node host = this.cluster.node(created.dockerInstance());
+		}
+
+	private EngineResponse openTask(TaskContainers.Created created, ProjectId project, String name, OneOffCommand command, RequestContext context) {
+Node host = this.cluster.node(created.dockerInstance());
 		if (host.lacks(Capability.TASKS)) {
 			this.containers.client(context).removeWithVolumes(created.id());
 			throw NodeCalls.older(host.name(), LACK);
@@ -213,8 +231,7 @@ public final class OneOffs {
 
 	private EngineResponse takeOver(ProjectId project, String name, OneOffCommand command, EngineRequest request) {
 		RunRecord run = !command.detach() ? null
-				: this.records.find(project, name)
-					.filter((one) -> one.state() == RunRecord.State.STARTING)
+				: this.records.findStarting(project, name).map(RunRecord::spent)
 					.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, this.cluster.self(),
 							this.cluster.self() + " has no record of this run: try again"));
 		String replica = request.path().parameter("replica");

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys.oneoffs;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -9,6 +10,7 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.modulith.NamedInterface;
 
 /**
@@ -46,6 +48,21 @@ public record RunRecord(ProjectId project, String service, String name, long num
 				containerId, null, this.changed + 2);
 	}
 
+	/** Returns the record with which its scheduled time stays due. */
+	RunRecord unspent() {
+		return (this.cause.schedule() == 0 || this.cause.leavesDue()) ? this : withDue(this.cause.due() - 1);
+	}
+
+	/** Returns the record after which its scheduled time never runs again. */
+	RunRecord spent() {
+		return this.cause.leavesDue() ? withDue(this.cause.due() + 1) : this;
+	}
+
+	private RunRecord withDue(long due) {
+		// reopening must not outrank the record of a host that has started it
+		return new RunRecord(this.project, this.service, this.name, this.number, new Cause(this.cause.by(), this.cause.schedule(), due, this.cause.timeout()), this.started, this.node, this.containerId, this.result, this.changed + ((due > this.cause.due()) ? 1 : 0));
+	}
+
 	RunRecord ended(Result result) {
 		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, this.node,
 				this.containerId, result, this.changed + 1);
@@ -65,7 +82,7 @@ public record RunRecord(ProjectId project, String service, String name, long num
 		/** The run before it had not ended. */
 		SKIPPED,
 
-		/** Its project was stopped. No client sees it. */
+		/** Its project was stopped or held. No client sees it. */
 		PAUSED,
 
 		/** Its project was removed. No client sees it. */
@@ -82,10 +99,15 @@ public record RunRecord(ProjectId project, String service, String name, long num
 	 *
 	 * @param by the name of the user
 	 * @param schedule the time since which its schedule counts, or 0 without a schedule
-	 * @param due the time of that schedule for which it runs
+	 * @param due the time up to which that schedule is done. That is the whole second for which it runs, or a millisecond less while its program has certainly not started
 	 * @param timeout the seconds after which its host stops it, or 0
 	 */
 	public record Cause(String by, long schedule, long due, long timeout) {
+
+		/** Whether it is only an attempt, after which its time can still run. */
+		public boolean leavesDue() {
+			return this.schedule != 0 && (this.due + 1) % Duration.ofSeconds(1).toMillis() == 0;
+		}
 
 		/** Whether a run that began at some time has used up its time at another. */
 		boolean isExceeded(String began, Instant time) {

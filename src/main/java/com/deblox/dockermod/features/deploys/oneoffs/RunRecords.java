@@ -19,6 +19,7 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.modulith.NamedInterface;
 
 /**
@@ -30,6 +31,10 @@ public final class RunRecords implements ProjectRecords {
 
 	private static final int KEPT = 10;
 
+	/** The run that goes on, and the last result. */
+	private static final int FEWEST_KEPT = 2;
+
+	/** With many services, a user keeps fewer runs of each. */
 	private static final int MOST_OF_USER = 1000;
 
 	private static final int LONGEST_REASON = 1000;
@@ -68,7 +73,21 @@ public final class RunRecords implements ProjectRecords {
 		boolean isNeeded = run.cause().schedule() != 0
 				&& newer.stream().allMatch((other) -> other.cause().schedule() == 0);
 		return !isNeeded && (result.state() == RunRecord.State.PAUSED
-				|| newer.stream().filter((other) -> other.state() != RunRecord.State.PAUSED).count() >= KEPT);
+				|| isRepeated(run, newer) || isSurplus(run, newer.stream().filter((other) -> other.state() != RunRecord.State.PAUSED).count()));
+	}
+
+	private boolean isSurplus(RunRecord run, long newer) {
+		String owner = run.project().owner();
+		return newer >= KEPT || (newer >= FEWEST_KEPT && !owner.isEmpty() && (newer + 1) * countServices(owner) > MOST_OF_USER);
+	}
+
+	private long countServices(String owner) {
+		return below(owner + "/").stream().filter((run) -> run.state() != RunRecord.State.FORGOTTEN).map((run) -> List.of(run.project().name(), run.service())).distinct().count();
+	}
+
+	/** An attempt gives way to the next result, so that repetitions push out no real run. */
+	private static boolean isRepeated(RunRecord run, List<RunRecord> others) {
+		return run.cause().leavesDue() && run.result() != null && others.stream().anyMatch((other) -> other.service().equals(run.service()) && other.number() > run.number() && other.cause().schedule() != 0 && other.result() != null);
 	}
 
 	private Collection<RunRecord> below(String prefix) {
@@ -79,11 +98,12 @@ public final class RunRecords implements ProjectRecords {
 	 * Returns the runs of a project, also those at its former homes, the newest first.
 	 */
 	public List<RunRecord> of(ProjectId project) {
-		return below(RunRecord.prefixOf(project.projectName())).stream()
+		List<RunRecord> all = below(RunRecord.prefixOf(project.projectName())).stream()
 			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN && (run.project().equals(project)
 					|| !this.isDeployed.test(run.project()) || !this.isDeployed.test(project)))
 			.sorted(Comparator.comparingLong(RunRecord::started).reversed())
 			.toList();
+return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 	}
 
 	public List<RunRecord> of(ProjectId project, String service) {
@@ -93,9 +113,12 @@ public final class RunRecords implements ProjectRecords {
 			.toList();
 	}
 
-	Optional<RunRecord> find(ProjectId project, String name) {
-		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project.projectName()) + name));
+	/** Returns the runs of a project that have not ended, at any home. */
+	public List<RunRecord> openOf(ProjectName project) {
+		return below(RunRecord.prefixOf(project)).stream().filter((run) -> run.result() == null).toList();
 	}
+
+	
 
 	/**
 	 * Returns the runs of a node that have not ended, but for those that it is starting.
@@ -111,32 +134,42 @@ public final class RunRecords implements ProjectRecords {
 	}
 
 	/**
-	 * Records a run, and then starts it. After a crash in between, it counts as failed.
+	 * Records a run, and then starts it. After a crash in between, it counts as failed. Its scheduled time stays due until {@link #spend}.
 	 * @param start gets the name for the container
 	 */
 	<T> T start(ProjectId project, String service, RunRecord.Cause cause, NodeName self, Function<String, T> start) {
-		if (!project.owner().isEmpty() && below(project.owner() + "/").stream()
-			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN)
-			.count() >= MOST_OF_USER) {
-			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps " + MOST_OF_USER
-					+ " runs for one user: remove a project wholly that you no longer need");
+		if (cause.schedule() == 0 && !project.owner().isEmpty() && of(project, service).isEmpty() && countServices(project.owner()) >= MOST_OF_USER) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps the runs of " + MOST_OF_USER + " services for one user: purge a project that you no longer need");
 		}
-		RunRecord run = next(project, service, cause, self);
+		RunRecord run = next(project, service, cause, self).unspent();
 		this.starting.add(run.name());
 		try {
-			if (!this.map.put(run) && this.map.isStored()) {
-				throw new EngineException(ErrorCode.INTERNAL, self,
-						"The run needs a record, and " + self + " " + this.map.failure());
-			}
+			store(run);
 			return start.apply(run.name());
 		}
 		catch (RuntimeException ex) {
+			boolean isCertain = ex instanceof EngineException failure && !failure.errorCode().mayHaveHappened();
 			// if its host has started it all the same, the record of that one wins
-			end(run, RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage());
+			findStarting(project, run.name()).ifPresent((now) -> end(isCertain ? now.unspent() : now, RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage()));
 			throw ex;
 		}
 		finally {
 			this.starting.remove(run.name());
+		}
+	}
+
+	Optional<RunRecord> findStarting(ProjectId project, String name) {
+		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project.projectName()) + name)).filter((run) -> run.state() == RunRecord.State.STARTING);
+	}
+
+	/** Uses up the time of a scheduled run, before a host is asked to start it. */
+	void spend(ProjectId project, String name) {
+		findStarting(project, name).map(RunRecord::spent).ifPresent(this::store);
+	}
+
+	private void store(RunRecord run) {
+		if (!this.map.put(run) && this.map.isStored()) {
+			throw new EngineException(ErrorCode.INTERNAL, new NodeName(run.node()), "The run needs a record, and " + run.node() + " " + this.map.failure());
 		}
 	}
 
