@@ -189,8 +189,7 @@ public final class BackupCommand implements Callable<Integer> {
 				throw BackupDownload.unwritable(path, ex);
 			}
 		}
-		JsonNode preview = new DryRun(this.parent).preview(withMode(DockerPath.of("cluster", "backups", "preview")),
-				this.subject.toOrder(this.name));
+		JsonNode preview = plan();
 		this.subject.reportNamesake(CliJson.text(preview, "kind"), CliJson.text(preview, "name"), this.parent);
 		// the program that waits for the archive must not get this text
 		LinePrinter out = (path != null) ? this.parent.out() : this.parent.err();
@@ -218,7 +217,14 @@ public final class BackupCommand implements Callable<Integer> {
 			.with("images", (this.withoutImages && !this.dryRun) ? false : null);
 	}
 
+	private JsonNode plan() {
+		return new DryRun(this.parent).preview(withMode(DockerPath.of("cluster", "backups", "preview")), this.subject.toOrder(this.name));
+	}
+
 	private void write() {
+		if (this.stop) {
+			BusyWait.awaitRuns(this::plan, this.parent.environment().clock(), this.parent.err());
+		}
 		BackupDownload download = new BackupDownload(this.parent.node(), messages(),
 				withMode(DockerPath.of("cluster", "backups")), this.subject.toOrder(this.name), this.name);
 		Path path = this.output.equals("-") ? null : path();

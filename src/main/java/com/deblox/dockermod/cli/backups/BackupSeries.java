@@ -108,7 +108,7 @@ final class BackupSeries {
 	 */
 	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
 		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
-		BusyWait busy = new BusyWait(this::list, (one) -> save(one, false), this::isComplete, clock, this.output);
+		BusyWait busy = new BusyWait(this::list, this::plan, (one) -> save(one, false), this::isComplete, clock, this.output);
 		Predicate<BackupSubject> isFirst = (one) -> one.isProject() && one.owner().isEmpty();
 		subjects.stream().filter(isFirst).filter(this::isDue).forEachOrdered(busy::attempt);
 		List<BackupSubject> rest = subjects.stream()
@@ -168,8 +168,12 @@ final class BackupSeries {
 		}
 	}
 
+	private JsonNode plan(JsonNode order) {
+		return DryRun.preview(this.node, request(DockerPath.of("cluster", "backups", "preview")), order);
+	}
+
 	private BackupDownload.Archive preview(JsonNode order) {
-		JsonNode preview = DryRun.preview(this.node, request(DockerPath.of("cluster", "backups", "preview")), order);
+		JsonNode preview = plan(order);
 		return new BackupDownload.Archive(BackupInput.printable(preview), 0, CliJson.texts(preview, "errors"));
 	}
 

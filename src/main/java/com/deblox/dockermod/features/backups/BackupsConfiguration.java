@@ -31,6 +31,7 @@ import com.deblox.dockermod.features.backups.restore.StartingRestore;
 import com.deblox.dockermod.features.backups.save.BackupPlanner;
 import com.deblox.dockermod.features.backups.save.BackupSequence;
 import com.deblox.dockermod.features.backups.save.Backups;
+import com.deblox.dockermod.features.backups.save.BusyProjects;
 import com.deblox.dockermod.features.backups.save.ExpectedData;
 import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
@@ -43,7 +44,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupProperties.class)
 @Import({ BackupsController.class, ServerMounts.class, BackupFilter.class, BackupSubjects.class, BackupJournals.class,
-		DataSwap.Settlement.class, BackupImages.class, Backups.class, BackupPlanner.class, BackupSequence.class,
+		DataSwap.Settlement.class, BackupImages.class, Backups.class, BusyProjects.class, BackupPlanner.class, BackupSequence.class,
 		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
 		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,
 		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class, FormerManifest.class,

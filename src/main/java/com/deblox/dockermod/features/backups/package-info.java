@@ -14,7 +14,7 @@
 				"membership", "observability", "rest", "security", "web", "archive", "bytes", "client", "docker",
 				"engine", "formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
 				"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "snapshots", "secrets",
-				"compose", "replication", "settings", "problems", "updates", "rights", "images", "losses" })
+				"compose", "replication", "settings", "problems", "updates", "rights", "images", "losses", "deploys :: runs" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -94,7 +94,7 @@ record ScheduleCheck(Nodes nodes, Clock clock) implements FeatureCheck {
 		}
 		catch (IllegalArgumentException ex) {
 			throw wrong(service, Labels.SCHEDULE, schedule.cron(),
-					"write minute, hour, day, month and weekday as in \"0 3 * * 1-5\", or @hourly, @daily, @weekly, @monthly, @yearly or never");
+					"write minute, hour, day, month and weekday as in \"30 5 * * 1-5\", or @hourly, @daily, @weekly, @monthly, @yearly or never");
 		}
 	}
 

@@ -29,7 +29,6 @@ import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
-import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -72,7 +71,7 @@ public final class Backups {
 
 	private final SourceFinder sources;
 
-	private final Holds holds;
+	private final BusyProjects busy;
 
 	private final Snapshots snapshots;
 
@@ -86,7 +85,7 @@ public final class Backups {
 
 	private final LostParts lostParts;
 
-	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots,
+	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, BusyProjects busy, Snapshots snapshots,
 			BackupSubjects subjects, ExpectedData expected, BackupRecords records, BackupImages images,
 			LostParts lostParts) {
 		this.lostParts = lostParts;
@@ -98,7 +97,7 @@ public final class Backups {
 		this.cluster = cluster;
 		this.rights = rights;
 		this.sources = sources;
-		this.holds = holds;
+		this.busy = busy;
 	}
 
 	/** Lists what a backup of the whole cluster saves, and what the list can lack. */
@@ -109,9 +108,7 @@ public final class Backups {
 			.stream()
 			.filter((one) -> !this.records.isCopy(one))
 			.toList();
-		BusyProjects busy = new BusyProjects(this.cluster, this.holds);
-		return Map.of("subjects", all, "changing", busy.changing(all), "withCommands", busy.withCommands(all, context),
-				"errors", errors);
+		return Map.of("subjects", all, "changing", this.busy.changing(all), "withCommands", this.busy.withCommands(all, context), "withRuns", this.busy.withRuns(all), "errors", errors);
 	}
 
 	public void checkRights(RequestContext context) {
@@ -199,7 +196,7 @@ public final class Backups {
 			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
 			.flatMap(List::stream)
 			.toList();
-		return this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
+		return this.busy.holds().take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
 	}
 
 	/**
@@ -215,7 +212,8 @@ public final class Backups {
 		// a preview has the fields of a manifest that the plans give
 		BackupManifest fields = new BackupManifest(preview);
 		Map<NodeName, BackupPlan.Summary> plans = plan(found, mode, context, errors, fields);
-		ArrayNode nodes = preview.putArray("nodes");
+		this.busy.findDisturbed(plans.values()).forEach(preview.putArray("disturbedRuns")::add);
+ArrayNode nodes = preview.putArray("nodes");
 		divide(subject, plans, mayBeEmpty, errors).forEach((node, part) -> {
 			BackupPlan.Summary plan = Objects.requireNonNull(plans.get(node));
 			ObjectNode entry = nodes.addObject().put("dockerInstance", node.value()).put("stops", plan.stops());
@@ -311,7 +309,8 @@ public final class Backups {
 			report.accept("The backup lacks " + mount.describe()
 					+ ": use a volume of the project, or name that mount in the label " + Labels.BACKUP_LEAVE + ".");
 		}
-		return plans;
+		this.busy.findDisturbed(plans.values()).forEach((run) -> manifest.addNote("The backup stops containers while " + run + " runs, which can fail that run: give their services the label " + Labels.BACKUP + ", or run it at another time."));
+return plans;
 	}
 
 	/**

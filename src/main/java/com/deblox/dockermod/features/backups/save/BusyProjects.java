@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups.save;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,11 +13,16 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
+import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
 
 /** Finds the projects whose backup has better chances a little later. */
-record BusyProjects(Cluster cluster, Holds holds) {
+public record BusyProjects(Cluster cluster, Holds holds, RunRecords runs) {
 
 	private static final Duration TIME = Duration.ofSeconds(10);
 
@@ -41,6 +47,22 @@ record BusyProjects(Cluster cluster, Holds holds) {
 				.anyMatch((row) -> row.label(Labels.PROJECT).equals(one.name())
 						&& row.label(Caller.OWNER).equals(one.owner())))
 			.toList();
+	}
+
+	/** Returns those in which a job or a detached task runs or starts, on any host. */
+	List<BackupSubject> withRuns(List<BackupSubject> subjects) {
+		return subjects.stream().filter((one) -> one.isProject() && runsOf(one.project()).findAny().isPresent()).toList();
+	}
+
+	/** Names the jobs and detached tasks of the projects whose containers a backup stops. */
+	List<String> findDisturbed(Collection<BackupPlan.Summary> plans) {
+		return plans.stream().filter(BackupPlan.Summary::stops).flatMap((plan) -> Stream.ofNullable(plan.holds())).flatMap(List::stream)
+			.filter((scope) -> scope.type() == HoldScope.Type.PROJECT).map((scope) -> new ProjectName(scope.owner(), scope.name())).distinct().flatMap(this::runsOf).toList();
+	}
+
+	/** The run of a lost host would seem to go on for ever. */
+	private Stream<String> runsOf(ProjectName project) {
+		return this.runs.openOf(project).stream().filter((run) -> this.cluster.nodes().stream().anyMatch((node) -> node.name().value().equals(run.node()) && node.state() == NodeState.UP)).map(RunRecord::name);
 	}
 
 }

@@ -27,6 +27,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.base.tasks.Concurrently;
@@ -212,9 +213,15 @@ this.records.end((ex instanceof DaemonError) ? run : run.unspent(), RunRecord.St
 		else if (container.hasAutoRemove()) {
 			client.removeWithVolumes(container.id());
 		}
-		else {
+		else if (!isBeingSaved(container, client)) {
 			client.removeWithVolumesKeepingLog(container.id());
 		}
+	}
+
+	/** Docker would leave an anonymous volume behind that the helper of a backup mounts. */
+	static boolean isBeingSaved(ContainerDetails container, EngineClient client) {
+		List<String> anonymous = container.volumes().filter(DockerFormat::isId).toList();
+		return !anonymous.isEmpty() && client.list("label", Labels.HELPER).stream().flatMap(ContainerSummary::volumes).anyMatch(anonymous::contains);
 	}
 
 	/** A long stop timeout must not hold up the other containers. */
