@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.InactiveServices;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -15,20 +17,28 @@ import tools.jackson.databind.JsonNode;
 /** Asks the node's compose for the services whose profiles are off. */
 record AllProfiles(Config compose) implements InactiveServices.Compose {
 
-	static final String OPTION = "--profile=*";
+	static final String PROFILE = "--profile=";
+
+static final String OPTION = PROFILE + "*";
 
 	@Override
 	public @Nullable JsonNode config(@Nullable String service, Consumer<String> error) {
 		return ((service != null) ? call(error, "--format=json", "--", service) : call(error, OPTION, "--format=json"))
 			.map(ModelLoader::json)
-			.orElse(null);
-	}
+			.filter((model) -> service == null || isConsistent(new ComposeService(service, model.path("services").path(service)), error))
+.orElse(null);
+}
+
+/** Compose checks the references of a service only if its profile is on. A task gets that check when it is run. */
+private boolean isConsistent(ComposeService service, Consumer<String> error) {
+return !service.isScheduled() || call(error, PROFILE + ComposeText.of(service.json().at("/profiles/0")), "--quiet", "--", service.name()).isPresent();
+}
 
 	@Override
 	public Collection<String> services() {
 		Consumer<String> ignored = (error) -> {
 		};
-		return call(ignored, OPTION, "--services").map((text) -> text.lines().toList()).orElse(List.of());
+		return call(ignored, OPTION, "--services", "--no-consistency").map((text) -> text.lines().toList()).orElse(List.of());
 	}
 
 	/** Only a fault of the files gives no result. */

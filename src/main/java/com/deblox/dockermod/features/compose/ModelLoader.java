@@ -248,9 +248,9 @@ public final class ModelLoader {
 		envFiles().forEach((file) -> arguments.add("--env-file=" + file));
 		this.options.profiles().forEach((profile) -> arguments.add("--profile=" + profile));
 		// a profile belongs to compose itself, and the other words to the command
-		Stream.of(words).filter(AllProfiles.OPTION::equals).forEach(arguments::add);
+		Stream.of(words).filter((word) -> word.startsWith(AllProfiles.PROFILE)).forEach(arguments::add);
 		arguments.add("config");
-		Stream.of(words).filter((word) -> !word.equals(AllProfiles.OPTION)).forEach(arguments::add);
+		Stream.of(words).filter((word) -> !word.startsWith(AllProfiles.PROFILE)).forEach(arguments::add);
 		boolean hasHome = this.layout.hasFilesOnHost() && !this.options.home().isEmpty();
 		return read(new ComposeProgram.Command(arguments, hasHome
 				? Map.of("PWD", folder, "HOME", this.workspace.inside(this.options.home())) : Map.of("PWD", folder),

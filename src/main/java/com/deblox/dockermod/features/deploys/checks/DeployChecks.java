@@ -92,6 +92,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	}
 
 	private void askFeatures(DeployPlan plan, RequestContext context) {
+		new IneffectiveSettings(plan.model()).find().forEach(plan.findings()::warn);
 		checksOf(plan).forEach((check) -> check.checkPlan(describe(plan, context)));
 	}
 

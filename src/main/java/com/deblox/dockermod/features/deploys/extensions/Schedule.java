@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -43,7 +44,7 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 			String cron = service.label(Labels.SCHEDULE).strip();
 			String zone = service.labels().getOrDefault(Labels.SCHEDULE_ZONE, "UTC");
 			Schedule had = before.get(service.name());
-			all.put(service.name(), new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), failsOver(service),
+			all.put(service.name(), new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), policyOf(service) == ReschedulePolicy.AVAILABLE,
 					standalone, (had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now, needsOf(service, model)));
 		});
 		return all;
@@ -64,10 +65,10 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 		return ended;
 	}
 
-	private static boolean failsOver(ComposeService service) {
+	public static @Nullable ReschedulePolicy policyOf(ComposeService service) {
 		return ReschedulePolicy.askedIn(JsonMapper.shared()
 			.valueToTree(Map.of("Labels", service.labels(), "Env",
-					service.environment().keySet()))) == ReschedulePolicy.AVAILABLE;
+					service.environment().keySet())));
 	}
 
 	private static Map<String, String> needsOf(ComposeService service, ComposeModel model) {

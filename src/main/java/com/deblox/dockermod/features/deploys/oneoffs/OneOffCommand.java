@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.deploys.checks.TaskSettings;
 import com.deblox.dockermod.server.rest.MessageField;
 import com.deblox.dockermod.server.rest.StrictJson;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -50,8 +51,7 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 	private static final List<String> LABELS = List.of(Labels.PROJECT, Labels.SERVICE, Labels.CONFIG_HASH, Labels.HOME,
 			Labels.SECRETS, Caller.OWNER);
 
-	/** With these variables, nginx-proxy would send visitors. */
-	private static final List<String> OF_PROXIES = List.of("VIRTUAL_HOST", "VIRTUAL_HOST_MULTIPORTS");
+	
 
 	/** Reads and checks the body of a request. */
 	public static OneOffCommand of(JsonNode body) {
@@ -133,7 +133,7 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 		Map<String, String> variables = new LinkedHashMap<>();
 		Consumer<String> set = (entry) -> variables.put(entry.split("=", 2)[0], entry);
 		new CreateRequest(spec).env().forEach(set);
-		OF_PROXIES.forEach(variables::remove);
+		TaskSettings.OF_PROXIES.forEach(variables::remove);
 		this.env.forEach(set);
 		variables.values().forEach(spec.putArray("Env")::add);
 		if (this.entrypoint != null) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -14,6 +15,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.deploys.checks.TaskSettings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,9 +64,11 @@ final class TaskGate implements UnaryOperator<Engine> {
 
 	private EngineResponse create(EngineRequest request, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
-		ObjectNode kept = spec.withObjectProperty("Labels").deepCopy().retain(OF_CREATE);
+		ObjectNode kept = spec.withObjectProperty("Labels").deepCopy();
+kept.properties().removeIf((label) -> !OF_CREATE.contains(label.getKey()) && !TaskSettings.isPassedOn(label.getKey()));
+String hostname = new CreateRequest(spec).hostname();
 		List<String> readOnly = this.change.apply(spec);
-		spec.withObjectProperty("Labels").setAll(kept);
+		spec.put("Hostname", hostname).withObjectProperty("Labels").setAll(kept);
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 		String id = response.createdId();
