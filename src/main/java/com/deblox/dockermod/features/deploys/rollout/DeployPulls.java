@@ -31,6 +31,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -47,6 +48,7 @@ import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.helpers.HostPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -153,13 +155,22 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			return false;
 		}
 		if (run.request().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
-				&& !image.volumePaths().isEmpty()) {
+				&& keepsData(service, image)) {
 			run.progress()
 				.print("Image " + step.image() + " is not pulled for " + step.service()
 						+ ", which keeps data and has not changed. To pull it, add --pull always.");
 			return false;
 		}
 		return true;
+	}
+
+	/** A site with uploads is what its team means to deploy, and a job has nothing to restart. */
+	static boolean keepsData(ComposeService service, ImageDetails image) {
+		if (image.isMissing() || service.isScheduled() || !service.label(Labels.DOMAIN).isBlank()) {
+			return !image.volumePaths().isEmpty();
+		}
+		return !image.volumePaths().isEmpty() || Stream.of(Labels.BACKUP, Labels.DUMP).anyMatch((label) -> !service.label(label).isBlank())
+				|| service.mounts().filter((mount) -> !mount.isReadOnly()).anyMatch((mount) -> mount.isVolume() || (mount.isBind() && !HostPaths.isOfHost(mount.source()) && !HostPaths.isOfSystem(mount.source())));
 	}
 
 	/** Whether a {@code pull_policy} asks for an image that the cluster has. */
