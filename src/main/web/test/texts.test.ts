@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Container } from '../src/api/types';
 import { type Inspected, needsReason, reasonOf } from '../src/container/inspect';
 import { readJson } from '../src/logs/json';
-import { age, bytes, count, percent, tally } from '../src/shared/format';
+import { age, bytes, count, duration, inZone, percent, tally } from '../src/shared/format';
 import { lastMoveOf, promiseOf } from '../src/shared/reschedule';
 import { describe as describeState } from '../src/shared/state';
 
@@ -10,6 +10,9 @@ test('numbers are short', () => {
   expect([bytes(0), bytes(999), bytes(125_829_120), bytes(1_610_612_736)]).toEqual(['0 B', '999 B', '120 MiB', '1.5 GiB']);
   expect([percent(0), percent(3.14), percent(97.6)]).toEqual(['0 %', '3.1 %', '98 %']);
   expect([age(0, 5_000), age(0, 200_000), age(0, 9e8)]).toEqual(['now', '3 min', '10 d']);
+  expect([duration(0, 200), duration(0, 5_000), duration(0, 200_000)]).toEqual(['1 s', '5 s', '3 min']);
+  expect(inZone('2027-01-03T10:43:00Z', 'Asia/Tokyo')).toMatch(/19.43/);
+  expect(inZone('2027-01-03T10:43:00Z', 'Mars/Olympus')).toContain('your time');
   expect([count(1, 'container'), count(5000, 'container')]).toEqual(['1 container', '5,000 containers']);
 });
 

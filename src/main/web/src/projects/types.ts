@@ -82,6 +82,7 @@ export interface Schedule {
   timezone: string;
   /** Missing while the project is stopped. */
   next?: string;
+  waitsFor?: string;
 }
 
 export interface DetachedRun {

@@ -30,6 +30,11 @@ export function age(from: number, now: number): string {
   return step ? `${Math.floor(seconds / step[0])} ${step[1]}` : 'now';
 }
 
+/** For example `4 s` or `3 min`. */
+export function duration(from: number, to: number): string {
+  return to - from < 60_000 ? `${Math.max(1, Math.floor((to - from) / 1000))} s` : age(from, to);
+}
+
 /** For example `3 min ago`. */
 export function ago(from: number, now: number): string {
   return now - from < 60_000 ? 'just now' : `${age(from, now)} ago`;
@@ -38,6 +43,15 @@ export function ago(from: number, now: number): string {
 /** The local time, exact. */
 export function exact(time: number | string): string {
   return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
+}
+
+/** A time in a zone. If the browser does not know that one, it names its own. */
+export function inZone(time: string, timeZone: string): string {
+  try {
+    return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23', timeZone });
+  } catch {
+    return `${exact(time)} (your time)`;
+  }
 }
 
 /** The local time of day. */

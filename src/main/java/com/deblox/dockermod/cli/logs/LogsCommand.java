@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -93,7 +94,9 @@ public final class LogsCommand implements Callable<Integer> {
 
 	private int print(DockerPath path, LogNames names) {
 		LogPrinter printer = new LogPrinter(this.parent, this.timestamps);
-		EngineResponse byName = (this.follow || this.since != null || names.absence() != null) ? openByName(path, names)
+		// the container of a run can be gone in a moment, and its name finds the kept log
+		boolean hasRun = names.present().stream().map(LogSource::name).anyMatch(TemporaryName::isOfOneOff);
+		EngineResponse byName = (hasRun || this.follow || this.since != null || names.absence() != null) ? openByName(path, names)
 				: null;
 		return (byName != null) ? printer.print(byName, List.of())
 				: printer.print(open(names.addIdsTo(path)), names.present());

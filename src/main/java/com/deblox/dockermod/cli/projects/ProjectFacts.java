@@ -1,5 +1,8 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +85,7 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 		print(answer.path("schedules")
 			.valueStream()
 			.map((one) -> List.of(text(one, "service"), text(one, "schedule"), text(one, "timezone"),
-					one.has("next") ? text(one, "next") : "none while the project is stopped")),
+					one.has("next") ? nextRun(one) : "none while the project is stopped")),
 				"JOB", "SCHEDULE", "TIME ZONE", "NEXT RUN");
 		Map<String, Integer> ended = new HashMap<>();
 		print(answer.path("runs")
@@ -92,6 +95,13 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 					TextFormat.person(run.path("by")),
 					text(run, "state") + text(run, "reason").replaceFirst(".+", ": $0"))),
 				"RUN", "STARTED", "BY", "RESULT");
+	}
+
+	/** Shows the time in the zone of the schedule, which stands beside it. */
+	private static String nextRun(JsonNode schedule) {
+		String zone = text(schedule, "timezone");
+		String time = text(schedule, "next");
+		return (ZoneId.getAvailableZoneIds().contains(zone) ? LocalDateTime.ofInstant(Instant.parse(time), ZoneId.of(zone)).toString().replace('T', ' ') : time) + text(schedule, "waitsFor").replaceFirst(".+", ", waits for $0");
 	}
 
 	void printDomains() {

@@ -36,7 +36,7 @@ final class ProjectPlan {
 
 	void print(JsonNode services, LinePrinter out) {
 		out.print(this.heading);
-		services.forEach((step) -> this.rows.row("", "service", text(step, "service"), text(step, "action"),
+		services.forEach((step) -> this.rows.row("", "service", text(step, "service"), actionOf(step),
 				text(step, "image"), text(step, "order"), String.join(", ", CliJson.texts(step, "changes"))));
 		this.rows.print(out);
 		Map<String, List<String>> advice = new LinkedHashMap<>();
@@ -47,6 +47,11 @@ final class ProjectPlan {
 					.add(text(step, "service")));
 		}
 		advice.forEach((piece, names) -> out.printNow(String.join(", ", names) + ": " + piece));
+	}
+
+	/** A new or changed job gets no container yet. */
+	private static String actionOf(JsonNode step) {
+		return (text(step, "action").equals("keep") && step.has("changes") && step.path("containers").asInt(0) == 0) ? "next run" : text(step, "action");
 	}
 
 }

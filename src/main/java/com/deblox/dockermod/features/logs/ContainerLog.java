@@ -218,9 +218,12 @@ final class ContainerLog {
 			tell(this.position.isBegun() ? this.container.name() + " was removed" : answer.errorMessage(), "removed");
 			return false;
 		}
-		// a console has no log, which is no fault in the logs of its project
-		if (answer.status() != 501 || !TemporaryName.isOfOneOff(this.container.name())) {
+		if (answer.status() != 501) {
 			tell(answer.errorMessage(), null);
+		}
+		// a console has no log, which is no fault in the logs of its project
+		else if (!TemporaryName.isOfOneOff(this.container.name())) {
+			this.feed.tell(new JsonLine().with("notice", "The log of " + this.container.name() + " is left out: " + answer.errorMessage()).with(this.container).with("incomplete", true).line());
 		}
 		return answer.status() >= 500 && answer.status() != 501;
 	}

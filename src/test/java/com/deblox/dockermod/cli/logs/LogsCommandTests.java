@@ -72,6 +72,15 @@ class LogsCommandTests {
 	}
 
 	@Test
+	void logsOfARunAlsoAskForItsKeptLog() {
+		String run = "shop-report-run-0123456789abcdef";
+		container(run, "node2");
+		logs(line(1, run, "one"));
+		assertThat(CommandResult.at(this.node, "logs", run).out()).contains("one");
+		assertThat(this.node.requests).contains("GET /cluster/logs?replaced=true&container=" + run);
+	}
+
+	@Test
 	void logsSendsOptionsToNode() {
 		container("web", "node1");
 		logs(stopped("web"));

@@ -180,6 +180,15 @@ class ContainerLogTests {
 	}
 
 	@Test
+	void readWhenDriverKeepsNoLogNamesTheContainer() throws InterruptedException {
+		this.answers.add((request) -> this.engine.answer(501, "{\"message\":\"no reading\"}"));
+		open(null, false);
+		JsonNode notice = nextNotice();
+		assertThat(notice.path("notice").asString()).isEqualTo("The log of web is left out: no reading");
+		assertThat(notice.path("incomplete").asBoolean()).isTrue();
+	}
+
+	@Test
 	void followWhenContainerIsRemovedEnds() throws InterruptedException {
 		answer(line(1, "one"));
 		this.answers.add((request) -> this.engine.answer(404, "{\"message\":\"No such container: id1\"}"));

@@ -97,11 +97,11 @@ class OneNightLabTests extends LabTests {
 		Path cron = MoveLab.project(this.folder, "cron", job + ", volumes: ['state:/s']}\nvolumes: {state: {}}");
 		Path ping = MoveLab.project(this.folder, "ping", job + "}");
 		try {
-			assertThat(deploy(cron)).containsPattern("job +keep .* new\n");
+			assertThat(deploy(cron)).containsPattern("job +next run .* new\n");
 			deploy(ping);
 			assertThat(deploy(ping)).doesNotContain("next run gets");
 			MoveLab.project(this.folder, "ping", job + ", user: '1000'}");
-			assertThat(deploy(ping)).containsPattern("job +keep .* user\n");
+			assertThat(deploy(ping)).containsPattern("job +next run .* user\n");
 			assertThat(dockermod("history -p ping")).contains("job: user");
 			dockermod("run -p cron -d job touch /s/monday");
 			await(60).untilAsserted(() -> assertThat(dockermod("status -p cron")).contains("succeeded"));
