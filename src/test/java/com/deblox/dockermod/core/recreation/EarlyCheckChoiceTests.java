@@ -1,24 +1,18 @@
 package com.deblox.dockermod.core.recreation;
 
-import java.lang.annotation.Target;
-import java.lang.reflect.Type;
 
-import com.deblox.dockermod.Start;
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.frontends.bus.BusAddresses.Destination;
-import com.deblox.dockermod.life.LifeTwin.Running;
-import com.nimbusds.oauth2.sdk.id.State;
-import org.apache.commons.logging.Log;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.shredzone.acme4j.Status;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import org.springframework.boot.context.properties.bind.Name;
-import org.springframework.boot.health.contributor.Health;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 /** A first start keeps the times of compose. The old replica has the volume rows at /data. */
 class EarlyCheckChoiceTests {

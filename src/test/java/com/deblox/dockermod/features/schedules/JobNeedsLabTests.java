@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
 import org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,6 +111,15 @@ class JobNeedsLabTests extends LabTests {
 		this.shop.write("compose.yaml", FILE + "  task: {image: busybox, profiles: [tasks], volumes: ['typo:/out']}\n");
 		this.shop.deploy();
 		assertThat(Dockermod.run(node1, "run", "-p", "shop", "-d", "task").err()).contains("undefined volume typo");
+	}
+
+	@Test
+	void purgeNamesTheRecordsThatAnotherHomeKeeps() throws IOException {
+		this.shop.write("compose.yaml", "services: {web: {image: busybox, command: sleep 1000, stop_signal: SIGKILL}}");
+		this.shop.deploy("--from-checkout", "--on", "node2");
+		this.shop.run("projects", "remove", "shop");
+		MoveLab.onDaemon("node3", "compose --project-directory " + this.shop.folder() + " up -d");
+		await(30).untilAsserted(() -> assertThat(this.shop.run("projects", "purge", "shop", "--on", "node3", "--dry-run")).containsPattern("keep +history .*--on node2"));
 	}
 
 }

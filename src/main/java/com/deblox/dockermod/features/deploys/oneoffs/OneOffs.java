@@ -147,7 +147,7 @@ this.holds = holds;
 		this.records.start(project, service, cause, this.cluster.self(), (name) -> {
 			TaskContainers.Created created = createTask(project, name, command, context);
 			// a backup that has begun meanwhile may have stopped its database
-			if (this.holds.isChanging(project.owner(), project.name())) {
+			if (this.holds.isChanging(project.owner(), project.name()) || this.records.isSpent(project, service, cause)) {
 				this.records.findStarting(project, name).ifPresent((run) -> this.records.end(run, RunRecord.State.PAUSED, null, ""));
 				this.containers.client(context).removeWithVolumes(created.id());
 			}

@@ -162,6 +162,11 @@ return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project.projectName()) + name)).filter((run) -> run.state() == RunRecord.State.STARTING);
 	}
 
+	/** Whether a scheduled time is done, as by a node that has stood in during a slow start. */
+	boolean isSpent(ProjectId project, String service, RunRecord.Cause cause) {
+		return of(project, service).stream().map(RunRecord::cause).anyMatch((other) -> other.schedule() == cause.schedule() && other.due() >= cause.due());
+	}
+
 	/** Uses up the time of a scheduled run, before a host is asked to start it. */
 	void spend(ProjectId project, String name) {
 		findStarting(project, name).map(RunRecord::spent).ifPresent(this::store);

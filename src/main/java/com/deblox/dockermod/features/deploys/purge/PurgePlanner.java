@@ -36,6 +36,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.function.SingletonSupplier;
 
 /** Asks all daemons and stores for the parts of a project, at its home. */
@@ -81,7 +83,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 				.forEach(items::add);
 		}
 		List<Deploy.Image> unused = addImages(records, others, items);
-		records.forEach((one) -> addRecords(one, items));
+		known.forEach((one) -> addRecords(one, records.contains(one) ? null : "the home " + one.node() + " has it: purge that with --on " + one.node(), items));
 		String shared = isLast ? null : "another host has a project of this name";
 		this.secrets.of(project.owner(), project.name())
 			.values()
@@ -175,7 +177,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 		return unused;
 	}
 
-	private void addRecords(ProjectId project, List<Item> items) {
+	private void addRecords(ProjectId project, @Nullable String stays, List<Item> items) {
 		StoredProject stored = this.store.find(project);
 		if (stored != null) {
 			items.add(new Item(Kind.FILES,
@@ -184,8 +186,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 						.stream()
 						.filter((name) -> !name.startsWith(DeployOptions.FILE))
 						.sorted()
-						.collect(Collectors.joining(", ", "the cluster's copy of ", "")),
-					"", null));
+						.collect(Collectors.joining(", ", "the cluster's copy of ", "")), "", stays));
 		}
 		List<String> numbers = this.history.withFailed()
 			.filter((deploy) -> deploy.project().equals(project))
@@ -195,7 +196,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 			.toList();
 		if (!numbers.isEmpty()) {
 			items.add(new Item(Kind.HISTORY,
-					((numbers.size() == 1) ? "deploy " : "deploys ") + String.join(", ", numbers), "", null));
+					((numbers.size() == 1) ? "deploy " : "deploys ") + String.join(", ", numbers), "", stays));
 		}
 	}
 

@@ -58,6 +58,7 @@ class RunRecordsTests {
 			}
 		});
 		assertThat(this.records.of(SHOP)).map((run) -> run.state() + " " + run.cause().due()).containsExactly("FAILED " + done);
+assertThat(this.records.isSpent(SHOP, "report", DUE)).isEqualTo(done == DUE.due());
 	}
 
 	@Test
