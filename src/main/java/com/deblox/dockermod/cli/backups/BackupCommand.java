@@ -218,7 +218,8 @@ public final class BackupCommand implements Callable<Integer> {
 	}
 
 	private JsonNode plan() {
-		return new DryRun(this.parent).preview(withMode(DockerPath.of("cluster", "backups", "preview")), this.subject.toOrder(this.name));
+		return new DryRun(this.parent).preview(withMode(DockerPath.of("cluster", "backups", "preview")),
+				this.subject.toOrder(this.name));
 	}
 
 	private void write() {

@@ -108,7 +108,8 @@ final class BackupSeries {
 	 */
 	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
 		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
-		BusyWait busy = new BusyWait(this::list, this::plan, (one) -> save(one, false), this::isComplete, clock, this.output);
+		BusyWait busy = new BusyWait(this::list, this::plan, (one) -> save(one, false), this::isComplete, clock,
+				this.output);
 		Predicate<BackupSubject> isFirst = (one) -> one.isProject() && one.owner().isEmpty();
 		subjects.stream().filter(isFirst).filter(this::isDue).forEachOrdered(busy::attempt);
 		List<BackupSubject> rest = subjects.stream()

@@ -26,7 +26,7 @@ final class BusyWait {
 
 	private static final String WITH_RUNS = "withRuns";
 
-private static final Duration LONGEST = Duration.ofMinutes(30);
+	private static final Duration LONGEST = Duration.ofMinutes(30);
 
 	private static final Duration POLL = Duration.ofSeconds(2);
 
@@ -38,29 +38,32 @@ private static final Duration LONGEST = Duration.ofMinutes(30);
 
 	private final Function<JsonNode, JsonNode> preview;
 
-private final Clock clock;
+	private final Clock clock;
 
 	private final BackupOutput output;
 
 	private final List<BackupSubject> deferred = new ArrayList<>();
 
 	/** Those whose backup would stop containers under a job or a detached task. */
-private final List<BackupSubject> working = new ArrayList<>();
+	private final List<BackupSubject> working = new ArrayList<>();
 
-/** Those whose backup was not complete while they were busy. */
+	/** Those whose backup was not complete while they were busy. */
 	private final List<BackupSubject> failed = new ArrayList<>();
 
-	BusyWait(Supplier<JsonNode> list, Function<JsonNode, JsonNode> preview, Consumer<BackupSubject> save, Predicate<BackupSubject> isComplete, Clock clock,
-			BackupOutput output) {
+	BusyWait(Supplier<JsonNode> list, Function<JsonNode, JsonNode> preview, Consumer<BackupSubject> save,
+			Predicate<BackupSubject> isComplete, Clock clock, BackupOutput output) {
 		this.save = save;
 		this.isComplete = isComplete;
 		this.list = list;
-this.preview = preview;
+		this.preview = preview;
 		this.clock = clock;
 		this.output = output;
 	}
 
-	/** Waits for the runs that a single backup would disturb. After the limit, the node names them. */
+	/**
+	 * Waits for the runs that a single backup would disturb. After the limit, the node
+	 * names them.
+	 */
 	static void awaitRuns(Supplier<JsonNode> preview, Clock clock, LinePrinter progress) {
 		Instant end = clock.instant().plus(LONGEST);
 		List<String> runs = findDisturbed(preview);
@@ -78,11 +81,13 @@ this.preview = preview;
 	}
 
 	private static String describe(List<String> runs) {
-		return "The backup waits up to " + LONGEST.toMinutes() + " minutes for the end of " + String.join(" and ", runs) + ", because it stops containers of that project.";
+		return "The backup waits up to " + LONGEST.toMinutes() + " minutes for the end of " + String.join(" and ", runs)
+				+ ", because it stops containers of that project.";
 	}
 
 	/**
-	 * Saves a subject unless it is busy, and notes whether to return to it. A one-off command with a client is no reason to wait, because it can be an idle console.
+	 * Saves a subject unless it is busy, and notes whether to return to it. A one-off
+	 * command with a client is no reason to wait, because it can be an idle console.
 	 */
 	void attempt(BackupSubject subject) {
 		JsonNode before = subject.isProject() ? ask() : MissingNode.getInstance();
@@ -90,7 +95,8 @@ this.preview = preview;
 			this.deferred.add(subject);
 			return;
 		}
-		List<String> runs = has(before, WITH_RUNS, subject) ? findDisturbed(() -> this.preview.apply(subject.toOrder())) : List.of();
+		List<String> runs = has(before, WITH_RUNS, subject) ? findDisturbed(() -> this.preview.apply(subject.toOrder()))
+				: List.of();
 		if (!runs.isEmpty()) {
 			this.output.say(describe(runs));
 			this.working.add(subject);
@@ -116,11 +122,11 @@ this.preview = preview;
 			JsonNode now = ask();
 			take(this.failed, (one) -> !isBusy(now, one)).forEach(this.save);
 			take(this.deferred, (one) -> !has(now, CHANGING, one)).forEach(this::attempt);
-take(this.working, (one) -> !has(now, WITH_RUNS, one)).forEach(this::attempt);
+			take(this.working, (one) -> !has(now, WITH_RUNS, one)).forEach(this::attempt);
 		}
 		// their errors name the change, and their warnings the run
 		this.deferred.forEach(this.save);
-this.working.forEach(this.save);
+		this.working.forEach(this.save);
 	}
 
 	private static List<BackupSubject> take(List<BackupSubject> from, Predicate<BackupSubject> isFree) {
@@ -131,11 +137,11 @@ this.working.forEach(this.save);
 
 	private JsonNode ask() {
 		return ask(this.list);
-}
+	}
 
-private static JsonNode ask(Supplier<JsonNode> question) {
-try {
-return question.get();
+	private static JsonNode ask(Supplier<JsonNode> question) {
+		try {
+			return question.get();
 		}
 		catch (CommandException ex) {
 			// the backup itself reports a node that does not answer

@@ -96,8 +96,8 @@ public final class LogsCommand implements Callable<Integer> {
 		LogPrinter printer = new LogPrinter(this.parent, this.timestamps);
 		// the container of a run can be gone in a moment, and its name finds the kept log
 		boolean hasRun = names.present().stream().map(LogSource::name).anyMatch(TemporaryName::isOfOneOff);
-		EngineResponse byName = (hasRun || this.follow || this.since != null || names.absence() != null) ? openByName(path, names)
-				: null;
+		EngineResponse byName = (hasRun || this.follow || this.since != null || names.absence() != null)
+				? openByName(path, names) : null;
 		return (byName != null) ? printer.print(byName, List.of())
 				: printer.print(open(names.addIdsTo(path)), names.present());
 	}

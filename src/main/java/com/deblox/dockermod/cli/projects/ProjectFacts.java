@@ -101,7 +101,9 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 	private static String nextRun(JsonNode schedule) {
 		String zone = text(schedule, "timezone");
 		String time = text(schedule, "next");
-		return (ZoneId.getAvailableZoneIds().contains(zone) ? LocalDateTime.ofInstant(Instant.parse(time), ZoneId.of(zone)).toString().replace('T', ' ') : time) + text(schedule, "waitsFor").replaceFirst(".+", ", waits for $0");
+		return (ZoneId.getAvailableZoneIds().contains(zone)
+				? LocalDateTime.ofInstant(Instant.parse(time), ZoneId.of(zone)).toString().replace('T', ' ') : time)
+				+ text(schedule, "waitsFor").replaceFirst(".+", ", waits for $0");
 	}
 
 	void printDomains() {

@@ -51,7 +51,8 @@ final class ProjectPlan {
 
 	/** A new or changed job gets no container yet. */
 	private static String actionOf(JsonNode step) {
-		return (text(step, "action").equals("keep") && step.has("changes") && step.path("containers").asInt(0) == 0) ? "next run" : text(step, "action");
+		return (text(step, "action").equals("keep") && step.has("changes") && step.path("containers").asInt(0) == 0)
+				? "next run" : text(step, "action");
 	}
 
 }

@@ -18,13 +18,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Decides whether a new replica gets {@link EarlyChecks}. At a first start, a check can mean something else, or do harm: it can pass at the temporary server of a database, or create a file with the wrong owner.
+ * Decides whether a new replica gets {@link EarlyChecks}. At a first start, a check can
+ * mean something else, or do harm: it can pass at the temporary server of a database, or
+ * create a file with the wrong owner.
  *
  * @param isAwaited whether another service waits until this one is healthy
  */
 public record EarlyCheckChoice(ImageDetails image, boolean isAwaited) {
 
-	/** With a later first check, a deploy would reach its time limit before the second. */
+	/**
+	 * With a later first check, a deploy would reach its time limit before the second.
+	 */
 	private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
 	/**
@@ -36,7 +40,9 @@ public record EarlyCheckChoice(ImageDetails image, boolean isAwaited) {
 		if (spec.get(SpecValue.LABELS) instanceof ObjectNode labels && labels.has(Labels.NUMBER)
 				&& (!isFirstStart(new CreateRequest(spec), old) || wouldTimeOut(spec))) {
 			ObjectNode request = spec.objectNode();
-			Optional.ofNullable(old).flatMap((one) -> new EarlyChecks(one).findCost()).ifPresent((cost) -> request.put(EarlyChecks.COST, cost));
+			Optional.ofNullable(old)
+				.flatMap((one) -> new EarlyChecks(one).findCost())
+				.ifPresent((cost) -> request.put(EarlyChecks.COST, cost));
 			labels.put(Labels.EARLY_CHECKS, request.toString());
 		}
 	}
@@ -46,14 +52,20 @@ public record EarlyCheckChoice(ImageDetails image, boolean isAwaited) {
 		if (old == null || !old.isWell()) {
 			return this.isAwaited || !storage.isEmpty() || !spec.settings().volumesFrom().isEmpty();
 		}
-		old.mounts().filter((mount) -> mount.isVolume() || mount.isBind()).forEach((mount) -> storage.remove(mount.destination(), mount.sourceInSpec()));
+		old.mounts()
+			.filter((mount) -> mount.isVolume() || mount.isBind())
+			.forEach((mount) -> storage.remove(mount.destination(), mount.sourceInSpec()));
 		return !storage.isEmpty();
 	}
 
-	/** Returns the source of each path that can hold data. A new anonymous volume has an empty one, and so has a tmpfs in the place of the image's volume. */
+	/**
+	 * Returns the source of each path that can hold data. A new anonymous volume has an
+	 * empty one, and so has a tmpfs in the place of the image's volume.
+	 */
 	private Map<String, String> storageOf(CreateRequest spec) {
 		Map<String, String> sources = new HashMap<>();
-		Stream.concat(this.image.volumePaths().stream(), spec.volumePaths().stream()).forEach((path) -> sources.put(UnixPaths.clean(path), ""));
+		Stream.concat(this.image.volumePaths().stream(), spec.volumePaths().stream())
+			.forEach((path) -> sources.put(UnixPaths.clean(path), ""));
 		for (String bind : spec.settings().binds()) {
 			String[] parts = (bind + "::").split(":", -1);
 			boolean isReadOnly = List.of(parts[2].split(",", -1)).contains("ro");

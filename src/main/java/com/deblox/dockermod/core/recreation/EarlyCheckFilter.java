@@ -23,9 +23,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets Docker check a deployed container up to twice a second while it starts. Docker does that
- * only in a start period, and counts no failure there. So a check without one gets a
- * period of one interval, in which Docker would not have checked at all.
+ * Lets Docker check a deployed container up to twice a second while it starts. Docker
+ * does that only in a start period, and counts no failure there. So a check without one
+ * gets a period of one interval, in which Docker would not have checked at all.
  * <p>
  * The times depend on the image and on the daemon. So the create record has only the
  * label that asks for them, and each update, move and failover gets them anew. Compose's
@@ -96,7 +96,8 @@ public final class EarlyCheckFilter implements EngineFilter {
 				|| Objects.requireNonNullElse(request.path().version(), daemon).compareTo(SINCE) < 0) {
 			return none;
 		}
-		return timesFor(check, EarlyChecks.labelOf(spec).path(EarlyChecks.COST).asLong(0), (daemon.compareTo(DEFAULT_SINCE) < 0) ? EarlyChecks.DEFAULT : DEFAULT_START_INTERVAL);
+		return timesFor(check, EarlyChecks.labelOf(spec).path(EarlyChecks.COST).asLong(0),
+				(daemon.compareTo(DEFAULT_SINCE) < 0) ? EarlyChecks.DEFAULT : DEFAULT_START_INTERVAL);
 	}
 
 	/** A daemon takes each field that the spec leaves unset from the image. */
@@ -109,13 +110,17 @@ public final class EarlyCheckFilter implements EngineFilter {
 		return check;
 	}
 
-	/** Docker has one pace for a whole period, so a long start or a costly check gets a slower one from the beginning. */
+	/**
+	 * Docker has one pace for a whole period, so a long start or a costly check gets a
+	 * slower one from the beginning.
+	 */
 	private static ObjectNode timesFor(JsonNode check, long cost, Duration defaultStartInterval) {
 		ObjectNode times = JsonNodeFactory.instance.objectNode();
 		long period = check.path(EarlyChecks.START_PERIOD).asLong(0);
 		long usual = (period != 0) ? defaultStartInterval.toNanos()
 				: check.path("Interval").asLong(EarlyChecks.DEFAULT.toNanos());
-		long interval = Math.clamp(Math.max(REST * cost, Math.max(period, usual) / MOST_IN_PERIOD), INTERVAL.toNanos(), DEFAULT_START_INTERVAL.toNanos());
+		long interval = Math.clamp(Math.max(REST * cost, Math.max(period, usual) / MOST_IN_PERIOD), INTERVAL.toNanos(),
+				DEFAULT_START_INTERVAL.toNanos());
 		// after a period that ends between two usual checks, failures would count earlier
 		if (usual <= 2 * interval || period % usual != 0) {
 			return times;

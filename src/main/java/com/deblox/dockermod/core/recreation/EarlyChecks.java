@@ -36,7 +36,9 @@ public record EarlyChecks(ContainerDetails container) {
 	 */
 	static final String USUAL = "UsualInterval";
 
-	/** The field of a deploy's label with the time that a check of the old replica took. */
+	/**
+	 * The field of a deploy's label with the time that a check of the old replica took.
+	 */
 	static final String COST = "CheckTime";
 
 	/** Docker's default for the interval and the timeout of a health check. */
@@ -52,9 +54,13 @@ public record EarlyChecks(ContainerDetails container) {
 		return labelOf(row.json()).has(START_INTERVAL);
 	}
 
-	/** Returns a sentence for the error about a container that may have failed because of the early checks of some services. */
+	/**
+	 * Returns a sentence for the error about a container that may have failed because of
+	 * the early checks of some services.
+	 */
 	public static String advice(Collection<String> services) {
-		return "Docker has checked " + String.join(" and ", services) + " earlier than with compose: to turn these early checks off, give the health check a start_period and a start_interval";
+		return "Docker has checked " + String.join(" and ", services)
+				+ " earlier than with compose: to turn these early checks off, give the health check a start_period and a start_interval";
 	}
 
 	/**

@@ -19,26 +19,33 @@ record AllProfiles(Config compose) implements InactiveServices.Compose {
 
 	static final String PROFILE = "--profile=";
 
-static final String OPTION = PROFILE + "*";
+	static final String OPTION = PROFILE + "*";
 
 	@Override
 	public @Nullable JsonNode config(@Nullable String service, Consumer<String> error) {
 		return ((service != null) ? call(error, "--format=json", "--", service) : call(error, OPTION, "--format=json"))
 			.map(ModelLoader::json)
-			.filter((model) -> service == null || isConsistent(new ComposeService(service, model.path("services").path(service)), error))
-.orElse(null);
-}
+			.filter((model) -> service == null
+					|| isConsistent(new ComposeService(service, model.path("services").path(service)), error))
+			.orElse(null);
+	}
 
-/** Compose checks the references of a service only if its profile is on. A task gets that check when it is run. */
-private boolean isConsistent(ComposeService service, Consumer<String> error) {
-return !service.isScheduled() || call(error, PROFILE + ComposeText.of(service.json().at("/profiles/0")), "--quiet", "--", service.name()).isPresent();
-}
+	/**
+	 * Compose checks the references of a service only if its profile is on. A task gets
+	 * that check when it is run.
+	 */
+	private boolean isConsistent(ComposeService service, Consumer<String> error) {
+		return !service.isScheduled() || call(error, PROFILE + ComposeText.of(service.json().at("/profiles/0")),
+				"--quiet", "--", service.name())
+			.isPresent();
+	}
 
 	@Override
 	public Collection<String> services() {
 		Consumer<String> ignored = (error) -> {
 		};
-		return call(ignored, OPTION, "--services", "--no-consistency").map((text) -> text.lines().toList()).orElse(List.of());
+		return call(ignored, OPTION, "--services", "--no-consistency").map((text) -> text.lines().toList())
+			.orElse(List.of());
 	}
 
 	/** Only a fault of the files gives no result. */

@@ -223,7 +223,11 @@ final class ContainerLog {
 		}
 		// a console has no log, which is no fault in the logs of its project
 		else if (!TemporaryName.isOfOneOff(this.container.name())) {
-			this.feed.tell(new JsonLine().with("notice", "The log of " + this.container.name() + " is left out: " + answer.errorMessage()).with(this.container).with("incomplete", true).line());
+			this.feed.tell(new JsonLine()
+				.with("notice", "The log of " + this.container.name() + " is left out: " + answer.errorMessage())
+				.with(this.container)
+				.with("incomplete", true)
+				.line());
 		}
 		return answer.status() >= 500 && answer.status() != 501;
 	}

@@ -31,10 +31,10 @@ record Job(ProjectId project, String service, Schedule schedule, List<RunRecord>
 	private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
 	Key key() {
-return new Key(this.project, this.service);
-}
+		return new Key(this.project, this.service);
+	}
 
-private CronTimes times() {
+	private CronTimes times() {
 		return CronTimes.parse(this.schedule.cron(), ZoneId.of(this.schedule.zone()));
 	}
 
@@ -54,17 +54,17 @@ private CronTimes times() {
 	}
 
 	boolean isDueTwice(Instant now) {
-return next().flatMap(times()::after).filter((time) -> !time.isAfter(now)).isPresent();
-}
+		return next().flatMap(times()::after).filter((time) -> !time.isAfter(now)).isPresent();
+	}
 
-boolean isDue(Instant now) {
+	boolean isDue(Instant now) {
 		return next().filter((time) -> !time.isAfter(now)).isPresent();
 	}
 
 	/**
 	 * Returns the records to write, in their order. Of several due times, only the last
 	 * can run. There are none while it waits.
-*/
+	 */
 	List<Step> decide(Instant now, Facts facts) {
 		CronTimes times = times();
 		Instant last = null;
@@ -76,7 +76,8 @@ boolean isDue(Instant now) {
 			last = time;
 			count++;
 		}
-		if (last == null || (facts.running() != null && findAttempt().filter((run) -> run.result() == null).isPresent())) {
+		if (last == null
+				|| (facts.running() != null && findAttempt().filter((run) -> run.result() == null).isPresent())) {
 			return List.of();
 		}
 		// a project also looks stopped while the only service that the job needs restarts
@@ -87,15 +88,22 @@ boolean isDue(Instant now) {
 		if (end.isBefore(now)) {
 			return List.of(missed(last, end, count, facts));
 		}
-		return Stream.concat((missed != null) ? Stream.of(missed(missed, last, count - 1, facts)) : Stream.empty(), decideLast(last, now, facts).stream()).toList();
+		return Stream
+			.concat((missed != null) ? Stream.of(missed(missed, last, count - 1, facts)) : Stream.empty(),
+					decideLast(last, now, facts).stream())
+			.toList();
 	}
 
 	private Optional<Step> decideLast(Instant due, Instant now, Facts facts) {
 		if (facts.running() != null && !facts.isStopped()) {
 			return Optional.of(new Step(RunRecord.State.SKIPPED, due, facts.running() + " had not ended"));
 		}
-		boolean pauses = findFailedStart(due).map((result) -> Instant.ofEpochMilli(result.time())).filter((failed) -> Duration.between(failed, now).abs().toSeconds() < Math.clamp(Duration.between(due, failed).toSeconds(), SHORTEST_PAUSE.toSeconds(), LONGEST_PAUSE.toSeconds())).isPresent();
-		return (facts.obstacle() != null || pauses) ? Optional.empty() : Optional.of(new Step(RunRecord.State.STARTING, due, ""));
+		boolean pauses = findFailedStart(due).map((result) -> Instant.ofEpochMilli(result.time()))
+			.filter((failed) -> Duration.between(failed, now).abs().toSeconds() < Math.clamp(
+					Duration.between(due, failed).toSeconds(), SHORTEST_PAUSE.toSeconds(), LONGEST_PAUSE.toSeconds()))
+			.isPresent();
+		return (facts.obstacle() != null || pauses) ? Optional.empty()
+				: Optional.of(new Step(RunRecord.State.STARTING, due, ""));
 	}
 
 	/** Finds the newest record of the schedule. */
@@ -108,7 +116,8 @@ boolean isDue(Instant now) {
 	}
 
 	private Optional<RunRecord.Result> findFailedStart(Instant due) {
-		return findAttempt().filter((run) -> run.state() == RunRecord.State.FAILED && next().equals(Optional.of(due))).map(RunRecord::result);
+		return findAttempt().filter((run) -> run.state() == RunRecord.State.FAILED && next().equals(Optional.of(due)))
+			.map(RunRecord::result);
 	}
 
 	/** Gives up a time that could have run until some end. */
@@ -116,7 +125,8 @@ boolean isDue(Instant now) {
 		if (facts.isStopped()) {
 			return new Step(RunRecord.State.PAUSED, due, "");
 		}
-		String reason = (facts.delay().since().isBefore(end) ? Optional.of(facts.delay().reason()) : findFailedStart(due).map(RunRecord.Result::reason))
+		String reason = (facts.delay().since().isBefore(end) ? Optional.of(facts.delay().reason())
+				: findFailedStart(due).map(RunRecord.Result::reason))
 			.orElseGet(() -> findAbsent(due, facts) + " was unavailable, or a clock has jumped");
 		return new Step(RunRecord.State.MISSED, due, reason + ((count > 1) ? " (" + count + " runs)" : ""));
 	}
@@ -164,14 +174,16 @@ boolean isDue(Instant now) {
 	 * @param running the name of a run of the service that has not ended
 	 * @param upSince the time since which its home is up, if it is
 	 */
-	record Facts(boolean isStopped, @Nullable String obstacle, Delay delay, @Nullable String running, @Nullable Instant upSince) {
+	record Facts(boolean isStopped, @Nullable String obstacle, Delay delay, @Nullable String running,
+			@Nullable Instant upSince) {
 	}
 
 	/**
 	 * What has kept a due run from starting.
 	 *
 	 * @param reason the latest one, as a clause
-	 * @param heldUntil the end of the last change of the project, from which the grace counts
+	 * @param heldUntil the end of the last change of the project, from which the grace
+	 * counts
 	 */
 	record Delay(String reason, Instant since, boolean isHeld, Instant heldUntil) {
 
@@ -193,10 +205,10 @@ boolean isDue(Instant now) {
 	}
 
 	/** Names a job at any moment. */
-record Key(ProjectId project, String service) {
-}
+	record Key(ProjectId project, String service) {
+	}
 
-/** What becomes of one time of the schedule. */
+	/** What becomes of one time of the schedule. */
 	record Step(RunRecord.State state, Instant due, String reason) {
 	}
 

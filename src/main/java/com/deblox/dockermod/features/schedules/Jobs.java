@@ -57,10 +57,16 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 	}
 
 	private Stream<ContainerEntry> replicasOf(Job job) {
-		return this.catalog.indexed(job.project()).stream().filter((entry) -> Stream.ofNullable(ReplicaTrait.of(entry)).noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)));
+		return this.catalog.indexed(job.project())
+			.stream()
+			.filter((entry) -> Stream.ofNullable(ReplicaTrait.of(entry))
+				.noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)));
 	}
 
-	/** Whether a stopped project has ended with its host or its Docker, for all that is known, and not by somebody's wish. */
+	/**
+	 * Whether a stopped project has ended with its host or its Docker, for all that is
+	 * known, and not by somebody's wish.
+	 */
 	boolean isInterrupted(Job job) {
 		Instant upSince = findUpSince(job.project());
 		boolean wasDown = upSince != null && job.next().filter(upSince.plus(Scheduler.SETTLING)::isAfter).isPresent();
@@ -73,24 +79,39 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 		if (isStopped(job)) {
 			return "the project's containers to start";
 		}
-		return job.schedule().needs().entrySet().stream().flatMap((need) -> Stream.ofNullable(findObstacle(job, need.getKey(), need.getValue()))).findFirst().orElse(null);
+		return job.schedule()
+			.needs()
+			.entrySet()
+			.stream()
+			.flatMap((need) -> Stream.ofNullable(findObstacle(job, need.getKey(), need.getValue())))
+			.findFirst()
+			.orElse(null);
 	}
 
 	private @Nullable String findObstacle(Job job, String service, String condition) {
-		List<ContainerEntry> replicas = replicasOf(job).filter((one) -> service.equals(one.labels().get(Labels.SERVICE))).toList();
+		List<ContainerEntry> replicas = replicasOf(job)
+			.filter((one) -> service.equals(one.labels().get(Labels.SERVICE)))
+			.toList();
 		if (condition.equals(Dependency.COMPLETED)) {
 			// a prune removes the container of an init service
-			return replicas.stream().anyMatch((one) -> isActive(one) || Objects.requireNonNullElse(one.exitCode(), 0) != 0) ? service + " to succeed" : null;
+			return replicas.stream()
+				.anyMatch((one) -> isActive(one) || Objects.requireNonNullElse(one.exitCode(), 0) != 0)
+						? service + " to succeed" : null;
 		}
 		List<ContainerEntry> running = replicas.stream().filter(ContainerEntry::isRunning).toList();
 		if (running.isEmpty()) {
 			return service + " to start";
 		}
-		List<ContainerEntry> reached = running.stream().filter((one) -> Stream.ofNullable(this.nodes.find(one.node())).anyMatch((host) -> host.state() == NodeState.UP)).toList();
+		List<ContainerEntry> reached = running.stream()
+			.filter((one) -> Stream.ofNullable(this.nodes.find(one.node()))
+				.anyMatch((host) -> host.state() == NodeState.UP))
+			.toList();
 		if (reached.isEmpty()) {
 			return running.getFirst().node() + ", the host of " + service;
 		}
-		return (condition.equals(Dependency.HEALTHY) && reached.stream().noneMatch((one) -> one.health() == null || "healthy".equals(one.health()))) ? service + " to be healthy" : null;
+		return (condition.equals(Dependency.HEALTHY)
+				&& reached.stream().noneMatch((one) -> one.health() == null || "healthy".equals(one.health())))
+						? service + " to be healthy" : null;
 	}
 
 	/**
@@ -124,7 +145,8 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 	public List<Next> of(ProjectId project) {
 		return all().filter((job) -> job.project().equals(project))
 			.map((job) -> new Next(job.service(), job.schedule().cron(), job.schedule().zone(),
-					isStopped(job) ? null : job.next().map(Instant::toString).orElse(null), (job.isDue(this.clock.instant()) && !isStopped(job)) ? findObstacle(job) : null))
+					isStopped(job) ? null : job.next().map(Instant::toString).orElse(null),
+					(job.isDue(this.clock.instant()) && !isStopped(job)) ? findObstacle(job) : null))
 			.toList();
 	}
 

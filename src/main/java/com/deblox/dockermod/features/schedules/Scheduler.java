@@ -32,8 +32,6 @@ final class Scheduler implements AutoCloseable {
 	/** In this time, a restarted node is back, and a host has started its containers. */
 	static final Duration SETTLING = Duration.ofMinutes(1);
 
-	
-
 	private static final Logger logger = LoggerFactory.getLogger(Scheduler.class);
 
 	private final Jobs jobs;
@@ -91,7 +89,8 @@ final class Scheduler implements AutoCloseable {
 	}
 
 	private void note(Job job, UnaryOperator<Job.Delay> change) {
-		this.delays.compute(job.key(), (same, known) -> change.apply(Objects.requireNonNullElse(known, Job.Delay.NONE)));
+		this.delays.compute(job.key(),
+				(same, known) -> change.apply(Objects.requireNonNullElse(known, Job.Delay.NONE)));
 	}
 
 	/** Returns the steps that this node can take now, and notes what it waits for. */
@@ -105,10 +104,13 @@ final class Scheduler implements AutoCloseable {
 		if (obstacle != null) {
 			note(job, (delay) -> delay.because("it waited in vain for " + obstacle, now));
 		}
-		else if (this.turns.has(job.key()) && job.findLast().filter((run) -> run.state() == RunRecord.State.STARTING).isPresent() && job.isDueTwice(now)) {
+		else if (this.turns.has(job.key())
+				&& job.findLast().filter((run) -> run.state() == RunRecord.State.STARTING).isPresent()
+				&& job.isDueTwice(now)) {
 			note(job, (delay) -> delay.because("the run before it was still starting", now));
 		}
-		return job.decide(now, new Job.Facts(this.jobs.isStopped(job) && !this.jobs.isInterrupted(job), obstacle, before, this.jobs.findRunning(job), this.jobs.findUpSince(job.project())));
+		return job.decide(now, new Job.Facts(this.jobs.isStopped(job) && !this.jobs.isInterrupted(job), obstacle,
+				before, this.jobs.findRunning(job), this.jobs.findUpSince(job.project())));
 	}
 
 	private boolean isReady(Job job) {
@@ -159,23 +161,21 @@ final class Scheduler implements AutoCloseable {
 	private void attempt(Job found) {
 		Instant now = this.jobs.clock().instant();
 		if (!this.turns.take(found.key(), now)) {
-			note(found, (delay) -> (delay.reason().isEmpty() && !this.turns.has(found.key())) ? delay.because("too many other jobs were starting", now) : delay);
+			note(found, (delay) -> (delay.reason().isEmpty() && !this.turns.has(found.key()))
+					? delay.because("too many other jobs were starting", now) : delay);
 			return;
 		}
 		try {
 			this.jobs.records().refresh();
-			this.jobs.all()
-				.filter((job) -> job.key().equals(found.key()))
-				.findFirst()
-				.ifPresent(this::run);
+			this.jobs.all().filter((job) -> job.key().equals(found.key())).findFirst().ifPresent(this::run);
 		}
 		catch (RuntimeException ex) {
 			logger.warn("The scheduled service {} of {} has not started: {}", found.service(), found.project().name(),
 					ex.toString());
 		}
-finally {
-this.turns.release(found.key());
-}
+		finally {
+			this.turns.release(found.key());
+		}
 	}
 
 	private void run(Job job) {

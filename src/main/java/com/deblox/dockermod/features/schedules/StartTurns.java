@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Limits the starts of jobs, because each one runs compose. An owner's jobs start one after the other, but a slow start, as with the copy of an image, lets the others pass. Thread-safe.
+ * Limits the starts of jobs, because each one runs compose. An owner's jobs start one
+ * after the other, but a slow start, as with the copy of an image, lets the others pass.
+ * Thread-safe.
  */
 final class StartTurns {
 
@@ -30,8 +32,13 @@ final class StartTurns {
 	/** Returns whether the job may start now. Users cannot hold up the administrators. */
 	synchronized boolean take(Job.Key job, Instant now) {
 		Predicate<Job.Key> isOfOwner = (other) -> other.project().owner().equals(job.project().owner());
-		List<Job.Key> recent = this.begun.entrySet().stream().filter((one) -> Duration.between(one.getValue(), now).abs().compareTo(SLOW) < 0).map(Map.Entry::getKey).toList();
-		return recent.stream().noneMatch(isOfOwner) && this.begun.keySet().stream().filter(isOfOwner).count() < MOST_OF_OWNER
+		List<Job.Key> recent = this.begun.entrySet()
+			.stream()
+			.filter((one) -> Duration.between(one.getValue(), now).abs().compareTo(SLOW) < 0)
+			.map(Map.Entry::getKey)
+			.toList();
+		return recent.stream().noneMatch(isOfOwner)
+				&& this.begun.keySet().stream().filter(isOfOwner).count() < MOST_OF_OWNER
 				&& (job.project().owner().isEmpty() || (recent.size() < AT_ONCE && this.begun.size() < MOST))
 				&& this.begun.putIfAbsent(job, now) == null;
 	}

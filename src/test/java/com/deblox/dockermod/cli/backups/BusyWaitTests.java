@@ -8,14 +8,16 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.output.LinePrinter;
-import org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.BDDMockito.given;
-import org.mockito.BDDMockito.then;
-import org.mockito.Mockito.mock;
 import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
 
 /** A job runs in the project shop. */
 class BusyWaitTests {
@@ -32,7 +34,9 @@ class BusyWaitTests {
 
 	private final LinePrinter out = mock();
 
-	private final BusyWait busy = new BusyWait(() -> JsonMapper.shared().valueToTree(Map.of("withRuns", this.running)), (order) -> JsonMapper.shared().valueToTree(Map.of("disturbedRuns", this.disturbed)), this.saved::add, this.saved::contains, this.clock, new BackupOutput(this.out, this.out));
+	private final BusyWait busy = new BusyWait(() -> JsonMapper.shared().valueToTree(Map.of("withRuns", this.running)),
+			(order) -> JsonMapper.shared().valueToTree(Map.of("disturbedRuns", this.disturbed)), this.saved::add,
+			this.saved::contains, this.clock, new BackupOutput(this.out, this.out));
 
 	@Test
 	void attemptWhenBackupStopsNothingDoesNotWait() {

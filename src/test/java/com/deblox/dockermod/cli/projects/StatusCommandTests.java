@@ -96,9 +96,11 @@ class StatusCommandTests {
 
 	@Test
 	void statusShowsTheNextRunInItsZoneAndWhatItWaitsFor() {
-		this.node.json("/cluster/projects/shop/runs", """
-				{"schedules": [{"timezone": "Europe/Berlin", "next": "2030-01-01T10:43:00Z", "waitsFor": "db to start"}]}""");
-		assertThat(CommandResult.at(this.node, "status", "-p", "shop").out()).contains("2030-01-01 11:43, waits for db to start");
+		this.node.json("/cluster/projects/shop/runs",
+				"""
+						{"schedules": [{"timezone": "Europe/Berlin", "next": "2030-01-01T10:43:00Z", "waitsFor": "db to start"}]}""");
+		assertThat(CommandResult.at(this.node, "status", "-p", "shop").out())
+			.contains("2030-01-01 11:43, waits for db to start");
 	}
 
 }

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.core.recreation;
 
-
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
@@ -13,8 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
-/** A first start keeps the times of compose. The old replica has the volume rows at /data. */
+/**
+ * A first start keeps the times of compose. The old replica has the volume rows at /data.
+ */
 class EarlyCheckChoiceTests {
 
 	@ParameterizedTest
@@ -53,8 +53,10 @@ class EarlyCheckChoiceTests {
 		ContainerDetails old = new ContainerDetails(json("""
 				{'Mounts':[{'Type':'volume','Name':'rows','Destination':'/data'}],
 				'State':{'Running':true,'StartedAt':'2026-01-01T00:00:00Z','Health':{'Status':'%s',
-				'Log':[{'Start':'2026-01-01T00:01:00Z','End':'2026-01-01T00:01:02Z','ExitCode':0}]}}}""".formatted(health)));
-		new EarlyCheckChoice(new ImageDetails(json("{'Config':" + image + "}")), isAwaited).applyTo(spec, health.equals("none") ? null : old);
+				'Log':[{'Start':'2026-01-01T00:01:00Z','End':'2026-01-01T00:01:02Z','ExitCode':0}]}}}"""
+			.formatted(health)));
+		new EarlyCheckChoice(new ImageDetails(json("{'Config':" + image + "}")), isAwaited).applyTo(spec,
+				health.equals("none") ? null : old);
 		return new CreateRequest(spec).label(Labels.EARLY_CHECKS);
 	}
 

@@ -48,9 +48,11 @@ class EarlyCheckFilterTests {
 	@ParameterizedTest
 	@CsvSource({ "0, 50, 500", "0, 900, 3600", "0, 9000, 5000", "120, 50, 1000", "300, 50, 0", "60, 900, 0" })
 	void createAsksLessOftenForALongStartOrACostlyCheck(int periodSeconds, long costMillis, long intervalMillis) {
-		JsonNode spec = json(MARKED.replace("%s", (periodSeconds > 0) ? "{'StartPeriod':" + periodSeconds + "s}" : "null"));
+		JsonNode spec = json(
+				MARKED.replace("%s", (periodSeconds > 0) ? "{'StartPeriod':" + periodSeconds + "s}" : "null"));
 		spec.withObjectProperty("Labels").put(Labels.EARLY_CHECKS, "{\"CheckTime\":" + costMillis * 1_000_000 + "}");
-		assertThat(create(spec, "{TEST}", "1.52").at("/Healthcheck/StartInterval").asLong(0)).isEqualTo(intervalMillis * 1_000_000);
+		assertThat(create(spec, "{TEST}", "1.52").at("/Healthcheck/StartInterval").asLong(0))
+			.isEqualTo(intervalMillis * 1_000_000);
 	}
 
 	@Test

@@ -10,13 +10,14 @@ import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
-import org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** A job works with a store, which looks like Redis 8: its image declares no volume. */
 @Tag("release-variants")
@@ -65,11 +66,15 @@ class JobNeedsLabTests extends LabTests {
 		this.shop.write(".env", "WHEN='* * * * *'");
 		assertThat(this.shop.deploy()).containsPattern("report +next run");
 		DeployLab.docker("exec", "shop-store-1", "rm", "/ok");
-		await(150).untilAsserted(() -> assertThat(runs().findValuesAsString("waitsFor")).contains("store to be healthy"));
+		await(150)
+			.untilAsserted(() -> assertThat(runs().findValuesAsString("waitsFor")).contains("store to be healthy"));
 		List<String> before = runs().findValuesAsString("name");
-		await(90).untilAsserted(() -> assertThat(runs().findValuesAsString("reason")).contains("it waited in vain for store to be healthy"));
+		await(90).untilAsserted(() -> assertThat(runs().findValuesAsString("reason"))
+			.contains("it waited in vain for store to be healthy"));
 		DeployLab.docker("exec", "shop-store-1", "touch", "/ok");
-		await(60).untilAsserted(() -> assertThat(runs().path("runs").valueStream()).anyMatch((run) -> run.path("state").asString().equals("succeeded") && !before.contains(run.path("name").asString())));
+		await(60).untilAsserted(() -> assertThat(runs().path("runs").valueStream())
+			.anyMatch((run) -> run.path("state").asString().equals("succeeded")
+					&& !before.contains(run.path("name").asString())));
 		assertThat(this.shop.run("logs", "-p", "shop", "report")).contains("nightly");
 	}
 
@@ -77,18 +82,26 @@ class JobNeedsLabTests extends LabTests {
 	void backupWaitsForARunOnAnotherHost() throws IOException {
 		this.shop.write("compose.override.yaml", "services: {store: {environment: ['constraint:node==node1']}}");
 		this.shop.deploy();
-		String run = this.shop.run("run", "-p", "shop", "-d", "report", "sh", "-c", "until [ -e /end ]; do sleep 0.2; done").strip();
+		String run = this.shop
+			.run("run", "-p", "shop", "-d", "report", "sh", "-c", "until [ -e /end ]; do sleep 0.2; done")
+			.strip();
 		Supplier<String> start = () -> DeployLab.docker("inspect", "-f", "{{.State.StartedAt}}", "shop-store-1");
 		String before = start.get();
 		Path folder = this.shop.folder().resolveSibling("");
-		assertThat(Dockermod.run(node3, "backups", "create", "shop", "--stop", "--dry-run").err()).contains("while " + run + " runs");
-		assertThat(node3.send("GET", "/cluster/backups").json().path("withRuns").findValuesAsString("name")).containsExactly("shop");
-		Process backup = Dockermod.start(node3, folder.resolve("out"), folder.resolve("err"), "backups", "create", "shop", "--stop", "-o", folder + "/shop.tar");
+		assertThat(Dockermod.run(node3, "backups", "create", "shop", "--stop", "--dry-run").err())
+			.contains("while " + run + " runs");
+		assertThat(node3.send("GET", "/cluster/backups").json().path("withRuns").findValuesAsString("name"))
+			.containsExactly("shop");
+		Process backup = Dockermod.start(node3, folder.resolve("out"), folder.resolve("err"), "backups", "create",
+				"shop", "--stop", "-o", folder + "/shop.tar");
 		try {
-			await(60).untilAsserted(() -> assertThat(folder.resolve("err")).content().contains("for the end of " + run));
+			await(60)
+				.untilAsserted(() -> assertThat(folder.resolve("err")).content().contains("for the end of " + run));
 			assertThat(start.get()).isEqualTo(before);
 			DeployLab.docker("exec", "-d", run, "touch", "/end");
-			assertThat(backup.onExit()).succeedsWithin(Duration.ofMinutes(2)).extracting(Process::exitValue).isEqualTo(0);
+			assertThat(backup.onExit()).succeedsWithin(Duration.ofMinutes(2))
+				.extracting(Process::exitValue)
+				.isEqualTo(0);
 		}
 		finally {
 			backup.destroyForcibly();
@@ -119,7 +132,9 @@ class JobNeedsLabTests extends LabTests {
 		this.shop.deploy("--from-checkout", "--on", "node2");
 		this.shop.run("projects", "remove", "shop");
 		MoveLab.onDaemon("node3", "compose --project-directory " + this.shop.folder() + " up -d");
-		await(30).untilAsserted(() -> assertThat(this.shop.run("projects", "purge", "shop", "--on", "node3", "--dry-run")).containsPattern("keep +history .*--on node2"));
+		await(30)
+			.untilAsserted(() -> assertThat(this.shop.run("projects", "purge", "shop", "--on", "node3", "--dry-run"))
+				.containsPattern("keep +history .*--on node2"));
 	}
 
 }

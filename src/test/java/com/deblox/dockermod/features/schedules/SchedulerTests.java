@@ -29,10 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mockito.ArgumentMatchers.eq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.ArgumentMatchers.startsWith;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
@@ -65,7 +65,7 @@ class SchedulerTests {
 
 	private Map<String, String> needs = Map.of();
 
-private Instant homeSince = Instant.EPOCH;
+	private Instant homeSince = Instant.EPOCH;
 
 	private RunRecord.@Nullable State outcome = RunRecord.State.SUCCEEDED;
 
@@ -217,7 +217,8 @@ private Instant homeSince = Instant.EPOCH;
 	}
 
 	private void setDatabase(String state, @Nullable String health, @Nullable Integer exitCode) {
-		given(this.catalog.indexed(SHOP)).willReturn(List.of(new ContainerEntry("1", new NodeName("home"), List.of("db"), "", state, health, exitCode, 0, Map.of(Labels.SERVICE, "db"), 1, List.of(), List.of())));
+		given(this.catalog.indexed(SHOP)).willReturn(List.of(new ContainerEntry("1", new NodeName("home"),
+				List.of("db"), "", state, health, exitCode, 0, Map.of(Labels.SERVICE, "db"), 1, List.of(), List.of())));
 	}
 
 	private void assertMissed(String reason) {
@@ -258,18 +259,25 @@ private Instant homeSince = Instant.EPOCH;
 	void startDueRepeatsAStartWithoutAContainerWithGrowingPauses() {
 		willAnswer((call) -> {
 			RunRecord.Cause cause = call.getArgument(2);
-			return this.runs.add(new RunRecord(SHOP, "report", "run", this.runs.size(), new RunRecord.Cause("schedule", cause.schedule(), cause.due() - 1, 0), 0, "home", "", new RunRecord.Result(RunRecord.State.FAILED, this.clock.instant().toEpochMilli(), null, "Docker is down"), 0));
+			return this.runs.add(new RunRecord(SHOP, "report", "run", this.runs.size(),
+					new RunRecord.Cause("schedule", cause.schedule(), cause.due() - 1, 0), 0, "home", "",
+					new RunRecord.Result(RunRecord.State.FAILED, this.clock.instant().toEpochMilli(), null,
+							"Docker is down"),
+					0));
 		}).given(this.oneOffs).start(any(), any(), any(), any());
 		assertThat(tick(on("home"), "1T03:00", "1T03:00")).hasSize(1);
 		assertThat(tick(on("home"), "1T03:10", "1T03:14")).hasSize(2);
-		assertThat(tick(on("home"), "1T03:15", "1T04:01", "1T04:10")).containsExactly("failed", "failed", "failed", "missed");
+		assertThat(tick(on("home"), "1T03:15", "1T04:01", "1T04:10")).containsExactly("failed", "failed", "failed",
+				"missed");
 		assertMissed("Docker is down");
 	}
 
 	@Test
 	void startDueDuringASlowStartStartsTheOtherJobsOfItsOwner() {
-		Function<String, Schedule> at = (cron) -> new Schedule(cron, "UTC", "", false, false, time("1T00:00").toEpochMilli(), Map.of());
-		given(this.catalog.schedules()).willReturn(Map.of(SHOP, Map.of("slow", at.apply("59 2 * * *"), "report", at.apply("0 3 * * *"))));
+		Function<String, Schedule> at = (cron) -> new Schedule(cron, "UTC", "", false, false,
+				time("1T00:00").toEpochMilli(), Map.of());
+		given(this.catalog.schedules())
+			.willReturn(Map.of(SHOP, Map.of("slow", at.apply("59 2 * * *"), "report", at.apply("0 3 * * *"))));
 		Scheduler scheduler = on("home");
 		willAnswer((call) -> tick(scheduler, "1T03:00")).given(this.oneOffs).start(any(), eq("slow"), any(), any());
 		assertThat(tick(scheduler, "1T02:59")).containsExactly("succeeded");

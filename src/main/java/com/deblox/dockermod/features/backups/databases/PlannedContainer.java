@@ -26,8 +26,10 @@ final class PlannedContainer {
 			.putArray("Env")
 			.add(DatabasePaths.PGDATA + "=" + service.environment().getOrDefault(DatabasePaths.PGDATA, ofImage));
 		service.labels().forEach(json.withObjectProperty("Config").putObject("Labels")::put);
-		Map.of("command", "Cmd", "entrypoint", "Entrypoint", "working_dir", "WorkingDir").forEach((key, field) -> json.withObjectProperty("Config").set(field, service.json().hasNonNull(key) ? service.json().get(key) : image.config().get(field)));
-Map<String, Boolean> stores = new TreeMap<>();
+		Map.of("command", "Cmd", "entrypoint", "Entrypoint", "working_dir", "WorkingDir")
+			.forEach((key, field) -> json.withObjectProperty("Config")
+				.set(field, service.json().hasNonNull(key) ? service.json().get(key) : image.config().get(field)));
+		Map<String, Boolean> stores = new TreeMap<>();
 		image.volumePaths().forEach((path) -> stores.put(UnixPaths.clean(path), true));
 		service.tmpfsPaths().forEach((path) -> stores.put(path, false));
 		service.mounts()

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 /** Tells one-off containers what the backups know about databases. */
 public final class ServerMounts implements DatabaseMounts {
 
-private static final Pattern REDIS = Pattern.compile("(.*/)?(redis|valkey|keydb)-server");
+	private static final Pattern REDIS = Pattern.compile("(.*/)?(redis|valkey|keydb)-server");
 
 	@Override
 	public Stream<MountPoint> find(ContainerDetails container, ImageDetails image, boolean isCopied) {
@@ -58,20 +58,33 @@ private static final Pattern REDIS = Pattern.compile("(.*/)?(redis|valkey|keydb)
 		return service.mounts().filter((mount) -> mount.hasSource() && paths.contains(mount.destination()));
 	}
 
-	/** Redis and its forks write to their working folder, and their images declare no volume. */
+	/**
+	 * Redis and its forks write to their working folder, and their images declare no
+	 * volume.
+	 */
 	private static List<String> findRedis(ContainerDetails container, ImageDetails image, boolean isCopied) {
 		List<String> words = wordsOf(container.config());
-		// the image's entrypoint takes options and a configuration for those of the server
+		// the image's entrypoint takes options and a configuration for those of the
+		// server
 		boolean runsDefault = isCopied || container.config().at("/Cmd/0").asString("").matches("--.*|.*\\.conf");
-		if (words.stream().noneMatch(REDIS.asMatchPredicate()) && !(runsDefault && wordsOf(image.config()).stream().anyMatch(REDIS.asMatchPredicate()))) {
+		if (words.stream().noneMatch(REDIS.asMatchPredicate())
+				&& !(runsDefault && wordsOf(image.config()).stream().anyMatch(REDIS.asMatchPredicate()))) {
 			return List.of();
 		}
 		String folder = UnixPaths.clean("/" + container.config().path("WorkingDir").asString(""));
-		return List.of(words.stream().dropWhile((word) -> !word.equals("--dir")).skip(1).findFirst().map((dir) -> UnixPaths.resolve(folder, dir)).orElse(folder));
+		return List.of(words.stream()
+			.dropWhile((word) -> !word.equals("--dir"))
+			.skip(1)
+			.findFirst()
+			.map((dir) -> UnixPaths.resolve(folder, dir))
+			.orElse(folder));
 	}
 
 	private static List<String> wordsOf(JsonNode config) {
-		return Stream.of("Entrypoint", "Cmd").flatMap((field) -> DockerFormat.texts(config.path(field)).stream()).flatMap((text) -> Stream.of(text.split("[\\s;&'\"]+", -1))).toList();
+		return Stream.of("Entrypoint", "Cmd")
+			.flatMap((field) -> DockerFormat.texts(config.path(field)).stream())
+			.flatMap((text) -> Stream.of(text.split("[\\s;&'\"]+", -1)))
+			.toList();
 	}
 
 	private static Optional<Database> readLabel(ContainerDetails container) {

@@ -108,7 +108,8 @@ public final class Backups {
 			.stream()
 			.filter((one) -> !this.records.isCopy(one))
 			.toList();
-		return Map.of("subjects", all, "changing", this.busy.changing(all), "withCommands", this.busy.withCommands(all, context), "withRuns", this.busy.withRuns(all), "errors", errors);
+		return Map.of("subjects", all, "changing", this.busy.changing(all), "withCommands",
+				this.busy.withCommands(all, context), "withRuns", this.busy.withRuns(all), "errors", errors);
 	}
 
 	public void checkRights(RequestContext context) {
@@ -213,7 +214,7 @@ public final class Backups {
 		BackupManifest fields = new BackupManifest(preview);
 		Map<NodeName, BackupPlan.Summary> plans = plan(found, mode, context, errors, fields);
 		this.busy.findDisturbed(plans.values()).forEach(preview.putArray("disturbedRuns")::add);
-ArrayNode nodes = preview.putArray("nodes");
+		ArrayNode nodes = preview.putArray("nodes");
 		divide(subject, plans, mayBeEmpty, errors).forEach((node, part) -> {
 			BackupPlan.Summary plan = Objects.requireNonNull(plans.get(node));
 			ObjectNode entry = nodes.addObject().put("dockerInstance", node.value()).put("stops", plan.stops());
@@ -309,8 +310,11 @@ ArrayNode nodes = preview.putArray("nodes");
 			report.accept("The backup lacks " + mount.describe()
 					+ ": use a volume of the project, or name that mount in the label " + Labels.BACKUP_LEAVE + ".");
 		}
-		this.busy.findDisturbed(plans.values()).forEach((run) -> manifest.addNote("The backup stops containers while " + run + " runs, which can fail that run: give their services the label " + Labels.BACKUP + ", or run it at another time."));
-return plans;
+		this.busy.findDisturbed(plans.values())
+			.forEach((run) -> manifest.addNote("The backup stops containers while " + run
+					+ " runs, which can fail that run: give their services the label " + Labels.BACKUP
+					+ ", or run it at another time."));
+		return plans;
 	}
 
 	/**

@@ -51,18 +51,34 @@ public record BusyProjects(Cluster cluster, Holds holds, RunRecords runs) {
 
 	/** Returns those in which a job or a detached task runs or starts, on any host. */
 	List<BackupSubject> withRuns(List<BackupSubject> subjects) {
-		return subjects.stream().filter((one) -> one.isProject() && runsOf(one.project()).findAny().isPresent()).toList();
+		return subjects.stream()
+			.filter((one) -> one.isProject() && runsOf(one.project()).findAny().isPresent())
+			.toList();
 	}
 
-	/** Names the jobs and detached tasks of the projects whose containers a backup stops. */
+	/**
+	 * Names the jobs and detached tasks of the projects whose containers a backup stops.
+	 */
 	List<String> findDisturbed(Collection<BackupPlan.Summary> plans) {
-		return plans.stream().filter(BackupPlan.Summary::stops).flatMap((plan) -> Stream.ofNullable(plan.holds())).flatMap(List::stream)
-			.filter((scope) -> scope.type() == HoldScope.Type.PROJECT).map((scope) -> new ProjectName(scope.owner(), scope.name())).distinct().flatMap(this::runsOf).toList();
+		return plans.stream()
+			.filter(BackupPlan.Summary::stops)
+			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
+			.flatMap(List::stream)
+			.filter((scope) -> scope.type() == HoldScope.Type.PROJECT)
+			.map((scope) -> new ProjectName(scope.owner(), scope.name()))
+			.distinct()
+			.flatMap(this::runsOf)
+			.toList();
 	}
 
 	/** The run of a lost host would seem to go on for ever. */
 	private Stream<String> runsOf(ProjectName project) {
-		return this.runs.openOf(project).stream().filter((run) -> this.cluster.nodes().stream().anyMatch((node) -> node.name().value().equals(run.node()) && node.state() == NodeState.UP)).map(RunRecord::name);
+		return this.runs.openOf(project)
+			.stream()
+			.filter((run) -> this.cluster.nodes()
+				.stream()
+				.anyMatch((node) -> node.name().value().equals(run.node()) && node.state() == NodeState.UP))
+			.map(RunRecord::name);
 	}
 
 }

@@ -16,12 +16,17 @@ import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 
-/** Warns of DockerMod's labels that have no effect where they stand, and of what a job lacks. */
+/**
+ * Warns of DockerMod's labels that have no effect where they stand, and of what a job
+ * lacks.
+ */
 record IneffectiveSettings(ComposeModel model) {
 
-	private static final Set<String> OF_REPLICAS = Set.of(Labels.UPDATE, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES);
+	private static final Set<String> OF_REPLICAS = Set.of(Labels.UPDATE, Labels.DUMP, Labels.LOAD,
+			Labels.DUMP_REPLACES);
 
-	private static final Set<String> OF_ANY_SERVICE = Set.of(Labels.SCHEDULE, Labels.SCHEDULE_ZONE, Labels.SCHEDULE_TIMEOUT, Labels.FAILOVER_POLICY, Labels.BACKUP, Labels.BACKUP_LEAVE, Labels.TRY);
+	private static final Set<String> OF_ANY_SERVICE = Set.of(Labels.SCHEDULE, Labels.SCHEDULE_ZONE,
+			Labels.SCHEDULE_TIMEOUT, Labels.FAILOVER_POLICY, Labels.BACKUP, Labels.BACKUP_LEAVE, Labels.TRY);
 
 	private static final String MOVE = "move it to the labels of the service";
 
@@ -29,8 +34,10 @@ record IneffectiveSettings(ComposeModel model) {
 		List<String> warnings = new ArrayList<>();
 		this.model.allServices().forEach((service) -> check(service, warnings::add));
 		for (String kind : List.of("network", "volume")) {
-			this.model.all(kind + "s").forEach((one) -> labelsOf(one).filter((label) -> isOfReplicas(label) || OF_ANY_SERVICE.contains(label))
-				.forEach((label) -> warnings.add(describe(label, kind + " " + ComposeText.of(one.path("name")), "there", MOVE))));
+			this.model.all(kind + "s")
+				.forEach((one) -> labelsOf(one).filter((label) -> isOfReplicas(label) || OF_ANY_SERVICE.contains(label))
+					.forEach((label) -> warnings
+						.add(describe(label, kind + " " + ComposeText.of(one.path("name")), "there", MOVE))));
 		}
 		return warnings;
 	}
@@ -38,19 +45,24 @@ record IneffectiveSettings(ComposeModel model) {
 	private void check(ComposeService service, Consumer<String> warn) {
 		String whose = "service " + service.name();
 		// the check of the sites objects to their labels
-		labelsOf(service.json().path("deploy")).filter((label) -> !SiteLabels.includes(label) && !service.labels().containsKey(label))
+		labelsOf(service.json().path("deploy"))
+			.filter((label) -> !SiteLabels.includes(label) && !service.labels().containsKey(label))
 			.forEach((label) -> warn.accept(describe(label, whose, "below deploy", MOVE)));
-		labelsOf(service.json().path("build")).filter(Set.of(Labels.SCHEDULE, Labels.UPDATE, Labels.FAILOVER_POLICY)::contains)
+		labelsOf(service.json().path("build"))
+			.filter(Set.of(Labels.SCHEDULE, Labels.UPDATE, Labels.FAILOVER_POLICY)::contains)
 			.forEach((label) -> warn.accept(describe(label, whose, "below build", MOVE)));
 		if (service.label(Labels.PLACEMENT).equals(Labels.SPREAD)) {
 			warn.accept(describe(Labels.PLACEMENT, whose, "there", "move it to the labels of its network"));
 		}
 		if (service.isScheduled()) {
 			labelsOf(service.json()).filter((label) -> !service.label(label).isBlank())
-				.filter((label) -> isOfReplicas(label) || (label.equals(Labels.BACKUP) && !service.label(label).strip().equals(Labels.BACKUP_LIVE)))
+				.filter((label) -> isOfReplicas(label)
+						|| (label.equals(Labels.BACKUP) && !service.label(label).strip().equals(Labels.BACKUP_LIVE)))
 				.forEach((label) -> warn.accept(describe(label, whose, "on a job", "remove it")));
 			if (Schedule.policyOf(service) == ReschedulePolicy.EXCLUSIVE) {
-				warn.accept(describe(Labels.FAILOVER_POLICY, whose, "on a job with the value " + ReschedulePolicy.EXCLUSIVE.value(), "write " + ReschedulePolicy.AVAILABLE.value() + " if it may run twice in a network split"));
+				warn.accept(describe(Labels.FAILOVER_POLICY, whose,
+						"on a job with the value " + ReschedulePolicy.EXCLUSIVE.value(),
+						"write " + ReschedulePolicy.AVAILABLE.value() + " if it may run twice in a network split"));
 			}
 			new TaskSettings(service, this.model).findWarning().ifPresent(warn);
 		}
@@ -65,7 +77,8 @@ record IneffectiveSettings(ComposeModel model) {
 	}
 
 	private static String describe(String label, String whose, String where, String remedy) {
-		return "The label " + BadRequests.shown(label) + " of the " + whose + " has no effect " + where + ": " + remedy + ".";
+		return "The label " + BadRequests.shown(label) + " of the " + whose + " has no effect " + where + ": " + remedy
+				+ ".";
 	}
 
 }

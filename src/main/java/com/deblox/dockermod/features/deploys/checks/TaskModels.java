@@ -43,9 +43,9 @@ public record TaskModels(DraftChecker checker, ProjectFiles files) {
 		}
 		ComposeModel model = all.tasks().getOrDefault(service, all).only(service);
 		model.secrets().checkPresent(List.of(service));
-if (new TaskSettings(model.service(service), all).hasNameOfReplica()) {
-model.entry("services", service).asObject().remove("hostname");
-}
+		if (new TaskSettings(model.service(service), all).hasNameOfReplica()) {
+			model.entry("services", service).asObject().remove("hostname");
+		}
 		return model;
 	}
 

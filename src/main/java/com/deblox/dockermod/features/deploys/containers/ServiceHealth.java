@@ -85,7 +85,7 @@ public final class ServiceHealth {
 
 	private final Supplier<List<ContainerSummary>> all;
 
-private volatile boolean isOver;
+	private volatile boolean isOver;
 
 	/**
 	 * Prepares the wait.
@@ -113,7 +113,7 @@ private volatile boolean isOver;
 		this.limit = limit;
 		this.restarts = restarts;
 		this.concealer = concealer;
-this.all = all;
+		this.all = all;
 	}
 
 	/**
@@ -275,16 +275,27 @@ this.all = all;
 				: mayBeStarting(container) ? ". If it only starts slowly, give its health check a start_period" : "";
 	}
 
-	/** A container can also fail because a service that it waits for has passed too soon. */
+	/**
+	 * A container can also fail because a service that it waits for has passed too soon.
+	 */
 	private String nameEarlyChecks(ContainerDetails failed) {
-		List<String> awaited = Dependency.allOf(failed).stream().filter((one) -> one.condition().equals(Dependency.HEALTHY)).map(Dependency::service).toList();
+		List<String> awaited = Dependency.allOf(failed)
+			.stream()
+			.filter((one) -> one.condition().equals(Dependency.HEALTHY))
+			.map(Dependency::service)
+			.toList();
 		Set<String> services = new TreeSet<>();
 		if (new EarlyChecks(failed).areOn()) {
 			services.add(failed.label(Labels.SERVICE));
 		}
 		try {
 			if (!awaited.isEmpty()) {
-				this.all.get().stream().filter(EarlyChecks::wereAddedTo).map((row) -> row.label(Labels.SERVICE)).filter(awaited::contains).forEach(services::add);
+				this.all.get()
+					.stream()
+					.filter(EarlyChecks::wereAddedTo)
+					.map((row) -> row.label(Labels.SERVICE))
+					.filter(awaited::contains)
+					.forEach(services::add);
 			}
 		}
 		catch (EngineException ex) {

@@ -24,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
  * 1970
  * @param needs the condition of each service that a run waits for
  */
-public record Schedule(String cron, String zone, String timeout, boolean failsOver, boolean standalone, long since, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> needs) {
+public record Schedule(String cron, String zone, String timeout, boolean failsOver, boolean standalone, long since,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> needs) {
 
 	private static final String NEVER = "never";
 
@@ -44,8 +45,11 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 			String cron = service.label(Labels.SCHEDULE).strip();
 			String zone = service.labels().getOrDefault(Labels.SCHEDULE_ZONE, "UTC");
 			Schedule had = before.get(service.name());
-			all.put(service.name(), new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT), policyOf(service) == ReschedulePolicy.AVAILABLE,
-					standalone, (had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now, needsOf(service, model)));
+			all.put(service.name(),
+					new Schedule(cron, zone, service.label(Labels.SCHEDULE_TIMEOUT),
+							policyOf(service) == ReschedulePolicy.AVAILABLE, standalone,
+							(had != null && had.cron.equals(cron) && had.zone.equals(zone)) ? had.since : now,
+							needsOf(service, model)));
 		});
 		return all;
 	}
@@ -60,15 +64,14 @@ public record Schedule(String cron, String zone, String timeout, boolean failsOv
 	/** Returns the schedules of the same services, which start no more runs. */
 	public static Map<String, Schedule> ended(Map<String, Schedule> all) {
 		Map<String, Schedule> ended = new TreeMap<>(all);
-		ended.replaceAll(
-				(service, one) -> new Schedule(NEVER, one.zone, one.timeout, one.failsOver, one.standalone, one.since, one.needs));
+		ended.replaceAll((service, one) -> new Schedule(NEVER, one.zone, one.timeout, one.failsOver, one.standalone,
+				one.since, one.needs));
 		return ended;
 	}
 
 	public static @Nullable ReschedulePolicy policyOf(ComposeService service) {
 		return ReschedulePolicy.askedIn(JsonMapper.shared()
-			.valueToTree(Map.of("Labels", service.labels(), "Env",
-					service.environment().keySet())));
+			.valueToTree(Map.of("Labels", service.labels(), "Env", service.environment().keySet())));
 	}
 
 	private static Map<String, String> needsOf(ComposeService service, ComposeModel model) {

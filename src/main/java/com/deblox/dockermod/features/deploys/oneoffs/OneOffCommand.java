@@ -51,8 +51,6 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 	private static final List<String> LABELS = List.of(Labels.PROJECT, Labels.SERVICE, Labels.CONFIG_HASH, Labels.HOME,
 			Labels.SECRETS, Caller.OWNER);
 
-	
-
 	/** Reads and checks the body of a request. */
 	public static OneOffCommand of(JsonNode body) {
 		body.forEachEntry((name, value) -> FIELDS.stream()

@@ -121,7 +121,8 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 		catch (DaemonError | EngineException ex) {
 			if (!(ex instanceof EngineException failure && failure.errorCode().mayHaveHappened())) {
 				// only the daemon's own refusal uses up the time of a schedule
-this.records.end((ex instanceof DaemonError) ? run : run.unspent(), RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage());
+				this.records.end((ex instanceof DaemonError) ? run : run.unspent(), RunRecord.State.FAILED, null,
+						"it could not start: " + ex.getMessage());
 			}
 			throw ex;
 		}
@@ -218,10 +219,15 @@ this.records.end((ex instanceof DaemonError) ? run : run.unspent(), RunRecord.St
 		}
 	}
 
-	/** Docker would leave an anonymous volume behind that the helper of a backup mounts. */
+	/**
+	 * Docker would leave an anonymous volume behind that the helper of a backup mounts.
+	 */
 	static boolean isBeingSaved(ContainerDetails container, EngineClient client) {
 		List<String> anonymous = container.volumes().filter(DockerFormat::isId).toList();
-		return !anonymous.isEmpty() && client.list("label", Labels.HELPER).stream().flatMap(ContainerSummary::volumes).anyMatch(anonymous::contains);
+		return !anonymous.isEmpty() && client.list("label", Labels.HELPER)
+			.stream()
+			.flatMap(ContainerSummary::volumes)
+			.anyMatch(anonymous::contains);
 	}
 
 	/** A long stop timeout must not hold up the other containers. */

@@ -64,7 +64,7 @@ public final class OneOffs {
 
 	private final RunRecords records;
 
-private final Holds holds;
+	private final Holds holds;
 
 	OneOffs(Cluster cluster, ProjectPlaces places, ProjectContainers containers, TaskContainers tasks,
 			OneOffContainers own, DatabaseGuard guard, RunRecords records, Holds holds) {
@@ -75,7 +75,7 @@ private final Holds holds;
 		this.own = own;
 		this.guard = guard;
 		this.records = records;
-this.holds = holds;
+		this.holds = holds;
 	}
 
 	static String nameFor(ProjectId project, String service) {
@@ -147,8 +147,10 @@ this.holds = holds;
 		this.records.start(project, service, cause, this.cluster.self(), (name) -> {
 			TaskContainers.Created created = createTask(project, name, command, context);
 			// a backup that has begun meanwhile may have stopped its database
-			if (this.holds.isChanging(project.owner(), project.name()) || this.records.isSpent(project, service, cause)) {
-				this.records.findStarting(project, name).ifPresent((run) -> this.records.end(run, RunRecord.State.PAUSED, null, ""));
+			if (this.holds.isChanging(project.owner(), project.name())
+					|| this.records.isSpent(project, service, cause)) {
+				this.records.findStarting(project, name)
+					.ifPresent((run) -> this.records.end(run, RunRecord.State.PAUSED, null, ""));
 				this.containers.client(context).removeWithVolumes(created.id());
 			}
 			else {
@@ -159,15 +161,17 @@ this.holds = holds;
 		});
 	}
 
-	private TaskContainers.Created createTask(ProjectId project, String name, OneOffCommand command, RequestContext context) {
+	private TaskContainers.Created createTask(ProjectId project, String name, OneOffCommand command,
+			RequestContext context) {
 		return JsonMapper.shared()
 			.readValue(send(runnerOf(project, context), ComposeVerb.TASK.path().with("name", name), project, command,
 					context)
 				.takeBody(), TaskContainers.Created.class);
-		}
+	}
 
-	private EngineResponse openTask(TaskContainers.Created created, ProjectId project, String name, OneOffCommand command, RequestContext context) {
-Node host = this.cluster.node(created.dockerInstance());
+	private EngineResponse openTask(TaskContainers.Created created, ProjectId project, String name,
+			OneOffCommand command, RequestContext context) {
+		Node host = this.cluster.node(created.dockerInstance());
 		if (host.lacks(Capability.TASKS)) {
 			this.containers.client(context).removeWithVolumes(created.id());
 			throw NodeCalls.older(host.name(), LACK);
@@ -231,7 +235,8 @@ Node host = this.cluster.node(created.dockerInstance());
 
 	private EngineResponse takeOver(ProjectId project, String name, OneOffCommand command, EngineRequest request) {
 		RunRecord run = !command.detach() ? null
-				: this.records.findStarting(project, name).map(RunRecord::spent)
+				: this.records.findStarting(project, name)
+					.map(RunRecord::spent)
 					.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, this.cluster.self(),
 							this.cluster.self() + " has no record of this run: try again"));
 		String replica = request.path().parameter("replica");

@@ -60,7 +60,9 @@ public record RunRecord(ProjectId project, String service, String name, long num
 
 	private RunRecord withDue(long due) {
 		// reopening must not outrank the record of a host that has started it
-		return new RunRecord(this.project, this.service, this.name, this.number, new Cause(this.cause.by(), this.cause.schedule(), due, this.cause.timeout()), this.started, this.node, this.containerId, this.result, this.changed + ((due > this.cause.due()) ? 1 : 0));
+		return new RunRecord(this.project, this.service, this.name, this.number,
+				new Cause(this.cause.by(), this.cause.schedule(), due, this.cause.timeout()), this.started, this.node,
+				this.containerId, this.result, this.changed + ((due > this.cause.due()) ? 1 : 0));
 	}
 
 	RunRecord ended(Result result) {
@@ -99,7 +101,8 @@ public record RunRecord(ProjectId project, String service, String name, long num
 	 *
 	 * @param by the name of the user
 	 * @param schedule the time since which its schedule counts, or 0 without a schedule
-	 * @param due the time up to which that schedule is done. That is the whole second for which it runs, or a millisecond less while its program has certainly not started
+	 * @param due the time up to which that schedule is done. That is the whole second for
+	 * which it runs, or a millisecond less while its program has certainly not started
 	 * @param timeout the seconds after which its host stops it, or 0
 	 */
 	public record Cause(String by, long schedule, long due, long timeout) {

@@ -72,22 +72,32 @@ public final class RunRecords implements ProjectRecords {
 		// the last scheduled one keeps its time from running again
 		boolean isNeeded = run.cause().schedule() != 0
 				&& newer.stream().allMatch((other) -> other.cause().schedule() == 0);
-		return !isNeeded && (result.state() == RunRecord.State.PAUSED
-				|| isRepeated(run, newer) || isSurplus(run, newer.stream().filter((other) -> other.state() != RunRecord.State.PAUSED).count()));
+		return !isNeeded && (result.state() == RunRecord.State.PAUSED || isRepeated(run, newer)
+				|| isSurplus(run, newer.stream().filter((other) -> other.state() != RunRecord.State.PAUSED).count()));
 	}
 
 	private boolean isSurplus(RunRecord run, long newer) {
 		String owner = run.project().owner();
-		return newer >= KEPT || (newer >= FEWEST_KEPT && !owner.isEmpty() && (newer + 1) * countServices(owner) > MOST_OF_USER);
+		return newer >= KEPT
+				|| (newer >= FEWEST_KEPT && !owner.isEmpty() && (newer + 1) * countServices(owner) > MOST_OF_USER);
 	}
 
 	private long countServices(String owner) {
-		return below(owner + "/").stream().filter((run) -> run.state() != RunRecord.State.FORGOTTEN).map((run) -> List.of(run.project().name(), run.service())).distinct().count();
+		return below(owner + "/").stream()
+			.filter((run) -> run.state() != RunRecord.State.FORGOTTEN)
+			.map((run) -> List.of(run.project().name(), run.service()))
+			.distinct()
+			.count();
 	}
 
-	/** An attempt gives way to the next result, so that repetitions push out no real run. */
+	/**
+	 * An attempt gives way to the next result, so that repetitions push out no real run.
+	 */
 	private static boolean isRepeated(RunRecord run, List<RunRecord> others) {
-		return run.cause().leavesDue() && run.result() != null && others.stream().anyMatch((other) -> other.service().equals(run.service()) && other.number() > run.number() && other.cause().schedule() != 0 && other.result() != null);
+		return run.cause().leavesDue() && run.result() != null
+				&& others.stream()
+					.anyMatch((other) -> other.service().equals(run.service()) && other.number() > run.number()
+							&& other.cause().schedule() != 0 && other.result() != null);
 	}
 
 	private Collection<RunRecord> below(String prefix) {
@@ -103,7 +113,7 @@ public final class RunRecords implements ProjectRecords {
 					|| !this.isDeployed.test(run.project()) || !this.isDeployed.test(project)))
 			.sorted(Comparator.comparingLong(RunRecord::started).reversed())
 			.toList();
-return all.stream().filter((run) -> !isRepeated(run, all)).toList();
+		return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 	}
 
 	public List<RunRecord> of(ProjectId project, String service) {
@@ -117,8 +127,6 @@ return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 	public List<RunRecord> openOf(ProjectName project) {
 		return below(RunRecord.prefixOf(project)).stream().filter((run) -> run.result() == null).toList();
 	}
-
-	
 
 	/**
 	 * Returns the runs of a node that have not ended, but for those that it is starting.
@@ -134,12 +142,15 @@ return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 	}
 
 	/**
-	 * Records a run, and then starts it. After a crash in between, it counts as failed. Its scheduled time stays due until {@link #spend}.
+	 * Records a run, and then starts it. After a crash in between, it counts as failed.
+	 * Its scheduled time stays due until {@link #spend}.
 	 * @param start gets the name for the container
 	 */
 	<T> T start(ProjectId project, String service, RunRecord.Cause cause, NodeName self, Function<String, T> start) {
-		if (cause.schedule() == 0 && !project.owner().isEmpty() && of(project, service).isEmpty() && countServices(project.owner()) >= MOST_OF_USER) {
-			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps the runs of " + MOST_OF_USER + " services for one user: purge a project that you no longer need");
+		if (cause.schedule() == 0 && !project.owner().isEmpty() && of(project, service).isEmpty()
+				&& countServices(project.owner()) >= MOST_OF_USER) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null, "The cluster keeps the runs of " + MOST_OF_USER
+					+ " services for one user: purge a project that you no longer need");
 		}
 		RunRecord run = next(project, service, cause, self).unspent();
 		this.starting.add(run.name());
@@ -150,7 +161,8 @@ return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 		catch (RuntimeException ex) {
 			boolean isCertain = ex instanceof EngineException failure && !failure.errorCode().mayHaveHappened();
 			// if its host has started it all the same, the record of that one wins
-			findStarting(project, run.name()).ifPresent((now) -> end(isCertain ? now.unspent() : now, RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage()));
+			findStarting(project, run.name()).ifPresent((now) -> end(isCertain ? now.unspent() : now,
+					RunRecord.State.FAILED, null, "it could not start: " + ex.getMessage()));
 			throw ex;
 		}
 		finally {
@@ -159,12 +171,18 @@ return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 	}
 
 	Optional<RunRecord> findStarting(ProjectId project, String name) {
-		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project.projectName()) + name)).filter((run) -> run.state() == RunRecord.State.STARTING);
+		return Optional.ofNullable(this.map.copy().get(RunRecord.prefixOf(project.projectName()) + name))
+			.filter((run) -> run.state() == RunRecord.State.STARTING);
 	}
 
-	/** Whether a scheduled time is done, as by a node that has stood in during a slow start. */
+	/**
+	 * Whether a scheduled time is done, as by a node that has stood in during a slow
+	 * start.
+	 */
 	boolean isSpent(ProjectId project, String service, RunRecord.Cause cause) {
-		return of(project, service).stream().map(RunRecord::cause).anyMatch((other) -> other.schedule() == cause.schedule() && other.due() >= cause.due());
+		return of(project, service).stream()
+			.map(RunRecord::cause)
+			.anyMatch((other) -> other.schedule() == cause.schedule() && other.due() >= cause.due());
 	}
 
 	/** Uses up the time of a scheduled run, before a host is asked to start it. */
@@ -174,7 +192,8 @@ return all.stream().filter((run) -> !isRepeated(run, all)).toList();
 
 	private void store(RunRecord run) {
 		if (!this.map.put(run) && this.map.isStored()) {
-			throw new EngineException(ErrorCode.INTERNAL, new NodeName(run.node()), "The run needs a record, and " + run.node() + " " + this.map.failure());
+			throw new EngineException(ErrorCode.INTERNAL, new NodeName(run.node()),
+					"The run needs a record, and " + run.node() + " " + this.map.failure());
 		}
 	}
 

@@ -65,8 +65,9 @@ final class TaskGate implements UnaryOperator<Engine> {
 	private EngineResponse create(EngineRequest request, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
 		ObjectNode kept = spec.withObjectProperty("Labels").deepCopy();
-kept.properties().removeIf((label) -> !OF_CREATE.contains(label.getKey()) && !TaskSettings.isPassedOn(label.getKey()));
-String hostname = new CreateRequest(spec).hostname();
+		kept.properties()
+			.removeIf((label) -> !OF_CREATE.contains(label.getKey()) && !TaskSettings.isPassedOn(label.getKey()));
+		String hostname = new CreateRequest(spec).hostname();
 		List<String> readOnly = this.change.apply(spec);
 		spec.put("Hostname", hostname).withObjectProperty("Labels").setAll(kept);
 		NodeResponse.Answered response = NodeResponse.Answered

@@ -83,7 +83,9 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 				.forEach(items::add);
 		}
 		List<Deploy.Image> unused = addImages(records, others, items);
-		known.forEach((one) -> addRecords(one, records.contains(one) ? null : "the home " + one.node() + " has it: purge that with --on " + one.node(), items));
+		known.forEach((one) -> addRecords(one,
+				records.contains(one) ? null : "the home " + one.node() + " has it: purge that with --on " + one.node(),
+				items));
 		String shared = isLast ? null : "another host has a project of this name";
 		this.secrets.of(project.owner(), project.name())
 			.values()
@@ -186,7 +188,8 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 						.stream()
 						.filter((name) -> !name.startsWith(DeployOptions.FILE))
 						.sorted()
-						.collect(Collectors.joining(", ", "the cluster's copy of ", "")), "", stays));
+						.collect(Collectors.joining(", ", "the cluster's copy of ", "")),
+					"", stays));
 		}
 		List<String> numbers = this.history.withFailed()
 			.filter((deploy) -> deploy.project().equals(project))

@@ -164,13 +164,20 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		return true;
 	}
 
-	/** A site with uploads is what its team means to deploy, and a job has nothing to restart. */
+	/**
+	 * A site with uploads is what its team means to deploy, and a job has nothing to
+	 * restart.
+	 */
 	static boolean keepsData(ComposeService service, ImageDetails image) {
 		if (image.isMissing() || service.isScheduled() || !service.label(Labels.DOMAIN).isBlank()) {
 			return !image.volumePaths().isEmpty();
 		}
-		return !image.volumePaths().isEmpty() || Stream.of(Labels.BACKUP, Labels.DUMP).anyMatch((label) -> !service.label(label).isBlank())
-				|| service.mounts().filter((mount) -> !mount.isReadOnly()).anyMatch((mount) -> mount.isVolume() || (mount.isBind() && !HostPaths.isOfHost(mount.source()) && !HostPaths.isOfSystem(mount.source())));
+		return !image.volumePaths().isEmpty()
+				|| Stream.of(Labels.BACKUP, Labels.DUMP).anyMatch((label) -> !service.label(label).isBlank())
+				|| service.mounts()
+					.filter((mount) -> !mount.isReadOnly())
+					.anyMatch((mount) -> mount.isVolume() || (mount.isBind() && !HostPaths.isOfHost(mount.source())
+							&& !HostPaths.isOfSystem(mount.source())));
 	}
 
 	/** Whether a {@code pull_policy} asks for an image that the cluster has. */

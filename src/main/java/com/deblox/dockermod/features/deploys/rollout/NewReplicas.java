@@ -74,7 +74,7 @@ final class NewReplicas {
 
 	ReplicaGate.Template template(String service) {
 		ImageDetails image = plannedImage(service);
-EarlyCheckChoice early = new EarlyCheckChoice(image, this.run.model().isNeeded(service, Dependency.HEALTHY));
+		EarlyCheckChoice early = new EarlyCheckChoice(image, this.run.model().isNeeded(service, Dependency.HEALTHY));
 		return new ReplicaGate.Template(this.journal.id(), this.run.model().dependencies(service), image,
 				() -> !image.isMissing() && !this.images.find(this.run.model().imageOf(service), this.run.context())
 					.id()
@@ -83,9 +83,9 @@ EarlyCheckChoice early = new EarlyCheckChoice(image, this.run.model().isNeeded(s
 						&& !this.run.model().service(service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
 				this.run.model().service(service).has("container_name"), this.run.formerVolumes(),
 				this.run.starts(service),
-// a restore can have emptied the volumes of the old replica
-(spec, old) -> early.applyTo(spec, (this.run.data() == null) ? old : null));
-}
+				// a restore can have emptied the volumes of the old replica
+				(spec, old) -> early.applyTo(spec, (this.run.data() == null) ? old : null));
+	}
 
 	/**
 	 * The hash of a service that shares a namespace covers the id of the other container.

@@ -142,7 +142,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		}
 
 		this.template.earlyChecks().accept(spec, old);
-String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
+		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
 				.withHeader(LostReplicas.PLANNED, "1")
@@ -183,8 +183,8 @@ String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) 
 	 * @param earlyChecks gets each spec, and the replica that it replaces
 	 */
 	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, BooleanSupplier hasTagMoved,
-			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes,
-			boolean starts, BiConsumer<ObjectNode, @Nullable ContainerDetails> earlyChecks) {
+			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes, boolean starts,
+			BiConsumer<ObjectNode, @Nullable ContainerDetails> earlyChecks) {
 
 	}
 

@@ -35,7 +35,8 @@ public record Rollouts(ComposeCalls compose, ProjectContainers containers, Deplo
 	}
 
 	public WholeStart wholeStart(DeployRun run, Deploy deploy) {
-		return new WholeStart(run, Objects.requireNonNull(deploy.journal()), this.compose, this.containers, this.images);
+		return new WholeStart(run, Objects.requireNonNull(deploy.journal()), this.compose, this.containers,
+				this.images);
 	}
 
 }

@@ -54,7 +54,7 @@ public final class WholeStart {
 
 	private final ProjectContainers containers;
 
-private final DeployImages images;
+	private final DeployImages images;
 
 	/** The hosts of the new containers, which the index may not show yet. */
 	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
@@ -66,12 +66,13 @@ private final DeployImages images;
 
 	private volatile boolean isCutOff;
 
-	WholeStart(DeployRun run, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers, DeployImages images) {
+	WholeStart(DeployRun run, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers,
+			DeployImages images) {
 		this.run = run;
 		this.journal = journal;
 		this.compose = compose;
 		this.containers = containers;
-this.images = images;
+		this.images = images;
 	}
 
 	/**
@@ -209,7 +210,9 @@ this.images = images;
 	private EngineRequest complete(EngineRequest create) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
 		CreateRequest request = new CreateRequest(spec);
-new EarlyCheckChoice(this.images.find(request.image(), this.run.context()), this.run.model().isNeeded(request.label(Labels.SERVICE), Dependency.HEALTHY)).applyTo(spec, null);
+		new EarlyCheckChoice(this.images.find(request.image(), this.run.context()),
+				this.run.model().isNeeded(request.label(Labels.SERVICE), Dependency.HEALTHY))
+			.applyTo(spec, null);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
 		return create.withBody(JsonMapper.shared().writeValueAsBytes(spec));
 	}

@@ -41,11 +41,20 @@ class ServerMountsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "redis-server, redis-server, false, /data", "valkey-server, --appendonly, false, /data", "sh, exec /bin/redis-server --dir /other, false, /other", "redis-server, /start.sh, true, /data", "redis-server, redis-cli --rdb copy, false, ''", "rails, rails, true, ''" })
+	@CsvSource({ "redis-server, redis-server, false, /data", "valkey-server, --appendonly, false, /data",
+			"sh, exec /bin/redis-server --dir /other, false, /other", "redis-server, /start.sh, true, /data",
+			"redis-server, redis-cli --rdb copy, false, ''", "rails, rails, true, ''" })
 	void findKnowsRedisWithoutADeclaredVolume(String ofImage, String command, boolean isCopied, String found) {
-		JsonNode image = JsonMapper.shared().valueToTree(Map.of("Id", "1", "Config", Map.of("Cmd", List.of(ofImage), "WorkingDir", "/data")));
-		JsonNode service = JsonMapper.shared().valueToTree(Map.of("command", List.of(command), "volumes", Stream.of("/data", "/other").map((path) -> Map.of("type", "volume", "source", "data", "target", path)).toList()));
-		assertThat(new ServerMounts().find(new ComposeService("cache", service), new ImageDetails(image), isCopied).map(ComposeMount::destination).collect(Collectors.joining())).isEqualTo(found);
+		JsonNode image = JsonMapper.shared()
+			.valueToTree(Map.of("Id", "1", "Config", Map.of("Cmd", List.of(ofImage), "WorkingDir", "/data")));
+		JsonNode service = JsonMapper.shared()
+			.valueToTree(Map.of("command", List.of(command), "volumes",
+					Stream.of("/data", "/other")
+						.map((path) -> Map.of("type", "volume", "source", "data", "target", path))
+						.toList()));
+		assertThat(new ServerMounts().find(new ComposeService("cache", service), new ImageDetails(image), isCopied)
+			.map(ComposeMount::destination)
+			.collect(Collectors.joining())).isEqualTo(found);
 	}
 
 }

@@ -3,12 +3,13 @@ package com.deblox.dockermod.features.deploys.checks;
 import java.util.List;
 
 import com.deblox.dockermod.features.compose.ComposeModel;
-import org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class IneffectiveSettingsTests {
 
@@ -31,7 +32,10 @@ class IneffectiveSettingsTests {
 
 	@Test
 	void findAcceptsWhatHasAnEffect() {
-		assertThat(find("hostname: nightly, labels: {JOB, team: sales, dockermod.backup: live, dockermod.failover: on-node-failure-or-split}", "dockermod.owner: ann")).isEmpty();
+		assertThat(find(
+				"hostname: nightly, labels: {JOB, team: sales, dockermod.backup: live, dockermod.failover: on-node-failure-or-split}",
+				"dockermod.owner: ann"))
+			.isEmpty();
 	}
 
 	@Test
@@ -40,7 +44,9 @@ class IneffectiveSettingsTests {
 	}
 
 	private static List<String> find(String settings, String ofVolume) {
-		Object file = new Yaml().load("{services: {web: {hostname: front}, report: {%s}}, volumes: {data: {name: shop_data, labels: {%s}}}}".formatted(settings.replace("JOB", "dockermod.schedule: never"), ofVolume));
+		Object file = new Yaml()
+			.load("{services: {web: {hostname: front}, report: {%s}}, volumes: {data: {name: shop_data, labels: {%s}}}}"
+				.formatted(settings.replace("JOB", "dockermod.schedule: never"), ofVolume));
 		return new IneffectiveSettings(new ComposeModel("shop", "/srv", JsonMapper.shared().valueToTree(file))).find();
 	}
 

@@ -30,7 +30,8 @@ class ServiceHealthTests {
 	private static final ContainerSummary ROW = new ContainerSummary(JsonMapper.shared().readTree("""
 			{"Id": "a1", "Names": ["/shop-web-1"], "State": "running", "Status": "Exited (3) 1 second ago"}"""));
 
-	private static final ContainerSummary EARLY = new ContainerSummary(JsonMapper.shared().valueToTree(Map.of("Labels", Map.of(Labels.SERVICE, "db", Labels.EARLY_CHECKS, "{\"StartInterval\":1}"))));
+	private static final ContainerSummary EARLY = new ContainerSummary(JsonMapper.shared()
+		.valueToTree(Map.of("Labels", Map.of(Labels.SERVICE, "db", Labels.EARLY_CHECKS, "{\"StartInterval\":1}"))));
 
 	private static final String HEALTHY = "'Running': true, 'Health': {'Status': 'healthy'}";
 
@@ -55,8 +56,18 @@ class ServiceHealthTests {
 
 	@Test
 	void awaitWhenContainerFailsAfterEarlyChecksNamesThemAndTheirSetting() {
-		this.engine.answers((request) -> this.engine.answer(200, request.path().segments().contains("logs") ? "" : JsonMapper.shared().writeValueAsString(Map.of("Id", "a1", "Name", "/shop-web-1", "State", Map.of("Status", "exited", "ExitCode", 3), "Config", Map.of("Healthcheck", Map.of("StartInterval", 1), "Labels", Map.of(Labels.SERVICE, "web", Labels.DEPENDS_ON, "db:service_healthy:false", Labels.EARLY_CHECKS, EARLY.label(Labels.EARLY_CHECKS)))))));
-		assertThat(failure()).contains("exit code 3", "checked db and web earlier", "early checks off", "start_interval");
+		this.engine
+			.answers((request) -> this.engine.answer(200,
+					request.path().segments().contains("logs") ? ""
+							: JsonMapper.shared()
+								.writeValueAsString(Map.of("Id", "a1", "Name", "/shop-web-1", "State",
+										Map.of("Status", "exited", "ExitCode", 3), "Config",
+										Map.of("Healthcheck", Map.of("StartInterval", 1), "Labels",
+												Map.of(Labels.SERVICE, "web", Labels.DEPENDS_ON,
+														"db:service_healthy:false", Labels.EARLY_CHECKS,
+														EARLY.label(Labels.EARLY_CHECKS)))))));
+		assertThat(failure()).contains("exit code 3", "checked db and web earlier", "early checks off",
+				"start_interval");
 	}
 
 	@Test

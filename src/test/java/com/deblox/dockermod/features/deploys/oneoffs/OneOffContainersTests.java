@@ -7,16 +7,18 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.Requests;
-import org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class OneOffContainersTests {
 
 	@Test
 	void isBeingSavedOnlyWhileAHelperMountsItsAnonymousVolume() {
-		JsonNode mounting = JsonMapper.shared().valueToTree(Map.of("Mounts", List.of(Map.of("Type", "volume", "Name", "a".repeat(64)))));
+		JsonNode mounting = JsonMapper.shared()
+			.valueToTree(Map.of("Mounts", List.of(Map.of("Type", "volume", "Name", "a".repeat(64)))));
 		FakeEngine engine = new FakeEngine("node1");
 		EngineClient client = new EngineClient(engine, Requests.ORIGIN);
 		engine.answers(200, "[" + mounting + "]");

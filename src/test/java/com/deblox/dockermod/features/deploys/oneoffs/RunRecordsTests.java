@@ -17,12 +17,13 @@ import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.projects.ProjectId;
-import org.assertj.core.api.Assertions.assertThat;
-import org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Which starts use up their time, and which records stay. */
 class RunRecordsTests {
@@ -33,7 +34,8 @@ class RunRecordsTests {
 
 	private static final RunRecord.Cause DUE = new RunRecord.Cause("schedule", 1, 60_000, 0);
 
-	private final DurableMap<RunRecord> map = new DurableMap<>(NODE.hazelcast, NODE.handlers, UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET), RunRecord.class);
+	private final DurableMap<RunRecord> map = new DurableMap<>(NODE.hazelcast, NODE.handlers,
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET), RunRecord.class);
 
 	private final RunRecords records = new RunRecords(this.map, (project) -> true, Clock.systemUTC());
 
@@ -43,22 +45,25 @@ class RunRecordsTests {
 	}
 
 	private void failStart(ErrorCode code, Consumer<String> before) {
-		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> this.records.start(SHOP, "report", DUE, SHOP.home(), (name) -> {
-			before.accept(name);
-			throw new EngineException(code, null, "no answer");
-		}));
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> this.records.start(SHOP, "report", DUE, SHOP.home(), (name) -> {
+				before.accept(name);
+				throw new EngineException(code, null, "no answer");
+			}));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "false, TIMEOUT, 59999", "true, ENGINE_DOWN, 59999", "true, TIMEOUT, 60000", "true, NODE_LEFT, 60000" })
+	@CsvSource({ "false, TIMEOUT, 59999", "true, ENGINE_DOWN, 59999", "true, TIMEOUT, 60000",
+			"true, NODE_LEFT, 60000" })
 	void startThatFailsIsSpentOnlyIfItMayHaveRun(boolean isHandedOver, ErrorCode code, long done) {
 		failStart(code, (name) -> {
 			if (isHandedOver) {
 				this.records.spend(SHOP, name);
 			}
 		});
-		assertThat(this.records.of(SHOP)).map((run) -> run.state() + " " + run.cause().due()).containsExactly("FAILED " + done);
-assertThat(this.records.isSpent(SHOP, "report", DUE)).isEqualTo(done == DUE.due());
+		assertThat(this.records.of(SHOP)).map((run) -> run.state() + " " + run.cause().due())
+			.containsExactly("FAILED " + done);
+		assertThat(this.records.isSpent(SHOP, "report", DUE)).isEqualTo(done == DUE.due());
 	}
 
 	@Test
@@ -79,7 +84,8 @@ assertThat(this.records.isSpent(SHOP, "report", DUE)).isEqualTo(done == DUE.due(
 			failStart(ErrorCode.ENGINE_DOWN, (name) -> this.map.restore());
 		}
 		this.map.restore();
-		assertThat(this.map.copy().all().values()).map(RunRecord::state).containsExactlyInAnyOrder(RunRecord.State.SKIPPED, RunRecord.State.FAILED);
+		assertThat(this.map.copy().all().values()).map(RunRecord::state)
+			.containsExactlyInAnyOrder(RunRecord.State.SKIPPED, RunRecord.State.FAILED);
 	}
 
 	@Test

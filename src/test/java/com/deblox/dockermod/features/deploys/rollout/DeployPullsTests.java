@@ -25,10 +25,18 @@ class DeployPullsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "volume, data, false, team, true", "volume, data, true, team, false", "bind, /srv/data, false, team, true", "bind, /var/run/docker.sock, false, team, false", "tmpfs, '', false, dockermod.backup.dump, true", "volume, data, false, dockermod.domain, false", "volume, data, false, dockermod.schedule, false" })
-	void keepsDataWhenImageDeclaresNoVolumeFollowsTheService(String type, String source, boolean isReadOnly, String label, boolean keeps) {
-		JsonNode service = JsonMapper.shared().valueToTree(Map.of("labels", Map.of(label, "set"), "volumes", List.of(Map.of("type", type, "source", source, "read_only", isReadOnly))));
-		assertThat(DeployPulls.keepsData(new ComposeService("redis", service), new ImageDetails(JsonMapper.shared().valueToTree(Map.of("Id", "1"))))).isEqualTo(keeps);
+	@CsvSource({ "volume, data, false, team, true", "volume, data, true, team, false",
+			"bind, /srv/data, false, team, true", "bind, /var/run/docker.sock, false, team, false",
+			"tmpfs, '', false, dockermod.backup.dump, true", "volume, data, false, dockermod.domain, false",
+			"volume, data, false, dockermod.schedule, false" })
+	void keepsDataWhenImageDeclaresNoVolumeFollowsTheService(String type, String source, boolean isReadOnly,
+			String label, boolean keeps) {
+		JsonNode service = JsonMapper.shared()
+			.valueToTree(Map.of("labels", Map.of(label, "set"), "volumes",
+					List.of(Map.of("type", type, "source", source, "read_only", isReadOnly))));
+		assertThat(DeployPulls.keepsData(new ComposeService("redis", service),
+				new ImageDetails(JsonMapper.shared().valueToTree(Map.of("Id", "1")))))
+			.isEqualTo(keeps);
 	}
 
 }

@@ -121,21 +121,22 @@ class EarlyChecksLabTests extends LabTests {
 	@Test
 	@Tag("release-variants")
 	void firstStartOnEmptyStorageGetsNoCheckBeforeComposeWould() throws IOException {
-		this.shop.write("compose.yaml", """
-				services:
-				  web:
-				    image: busybox
-				    command: [sh, -c, '[ -e /data/ready ] || { sleep 16; [ ! -e /data/cookie ] && touch /data/ready; } && sleep 1000']
-				    stop_signal: SIGKILL
-				    volumes: ['data:/data', /more]
-				    healthcheck: {test: touch /data/cookie}
-				  migrate:
-				    image: busybox
-				    command: test -e /data/ready
-				    volumes: ['data:/data']
-				    depends_on: {web: {condition: service_healthy}}
-				volumes: {data: }
-				""");
+		this.shop.write("compose.yaml",
+				"""
+						services:
+						  web:
+						    image: busybox
+						    command: [sh, -c, '[ -e /data/ready ] || { sleep 16; [ ! -e /data/cookie ] && touch /data/ready; } && sleep 1000']
+						    stop_signal: SIGKILL
+						    volumes: ['data:/data', /more]
+						    healthcheck: {test: touch /data/cookie}
+						  migrate:
+						    image: busybox
+						    command: test -e /data/ready
+						    volumes: ['data:/data']
+						    depends_on: {web: {condition: service_healthy}}
+						volumes: {data: }
+						""");
 		this.shop.deploy();
 		assertThat(times()).isEqualTo("0 0 0");
 		this.shop.deploy("--force-recreate");
