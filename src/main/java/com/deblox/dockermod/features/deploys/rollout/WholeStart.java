@@ -209,9 +209,9 @@ public final class WholeStart {
 
 	private EngineRequest complete(EngineRequest create) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
-		CreateRequest request = new CreateRequest(spec);
-		new EarlyCheckChoice(this.images.find(request.image(), this.run.context()),
-				this.run.model().isNeeded(request.label(Labels.SERVICE), Dependency.HEALTHY))
+		String service = new CreateRequest(spec).label(Labels.SERVICE);
+		new EarlyCheckChoice(this.images.find(this.run.model().imageOf(service), this.run.context()),
+				this.run.model().isNeeded(service, Dependency.HEALTHY))
 			.applyTo(spec, null);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
 		return create.withBody(JsonMapper.shared().writeValueAsBytes(spec));
