@@ -44,11 +44,11 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupProperties.class)
 @Import({ BackupsController.class, ServerMounts.class, BackupFilter.class, BackupSubjects.class, BackupJournals.class,
-		DataSwap.Settlement.class, BackupImages.class, Backups.class, BusyProjects.class, BackupPlanner.class, BackupSequence.class,
-		ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class, RestoreReceiver.class,
-		ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class, StartingRestore.class,
-		ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class, FormerManifest.class,
-		DumpLoader.class, BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })
+		DataSwap.Settlement.class, BackupImages.class, Backups.class, BusyProjects.class, BackupPlanner.class,
+		BackupSequence.class, ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class,
+		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
+		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
+		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })
 class BackupsConfiguration {
 
 	@Bean
