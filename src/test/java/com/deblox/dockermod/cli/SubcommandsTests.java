@@ -79,7 +79,7 @@ class SubcommandsTests {
 			move: change unless --dry-run --follow --list
 			nodes drain: change unless --dry-run
 			nodes rebalance: change unless --dry-run
-			nodes recover: change unless --dry-run
+			nodes recover: repository, change unless --dry-run
 			nodes register: change unless --dry-run
 			nodes undrain: change unless --dry-run
 			nodes unregister: change unless --dry-run

@@ -225,24 +225,6 @@ public record BackupManifest(ObjectNode json) {
 		return list("containers", (one) -> read(one, SavedContainer.class));
 	}
 
-	/**
-	 * Whether it lists containers, none of which ran. The entry of a job stands only for
-	 * its image.
-	 */
-	public boolean wasStopped() {
-		List<Boolean> running = this.json.path("containers")
-			.valueStream()
-			.filter((one) -> !isOfTask(one))
-			.map((one) -> one.path("running").asBoolean(true))
-			.toList();
-		return !running.isEmpty() && !running.contains(true);
-	}
-
-	private static boolean isOfTask(JsonNode container) {
-		return container.path("number").asString("").isEmpty() && container.has("service")
-				&& container.path("service").equals(container.path("name"));
-	}
-
 	/** Whether a clean value of {@code --leave} names a volume, or overlaps a folder. */
 	public boolean matches(String left) {
 		return volumes().stream().anyMatch((volume) -> volume.name().equals(left))

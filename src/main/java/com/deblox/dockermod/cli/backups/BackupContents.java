@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.cli.output.CliJson;
 
 /**
  * What an archive has and needs. The tags of its snapshot say so, because the manifest is
@@ -43,10 +44,21 @@ record BackupContents(StoredBackup backup) {
 		manifest.externalVolumes().forEach((name) -> tags.add(StoredBackup.tag("external", name)));
 		manifest.ports().forEach((port) -> tags.add(StoredBackup.tag("port", port)));
 		manifest.secretVersions().forEach((id) -> tags.add(StoredBackup.tag("secret", id)));
-		if (manifest.wasStopped()) {
+		if (hasOnlyStopped(manifest)) {
 			tags.add(STOPPED);
 		}
 		return tags;
+	}
+
+	/** The entry of a job has a service and no number, and stands only for its image. */
+	private static boolean hasOnlyStopped(BackupManifest manifest) {
+		List<Boolean> running = manifest.json()
+			.path("containers")
+			.valueStream()
+			.filter((one) -> CliJson.text(one, "service").isEmpty() || !CliJson.text(one, "number").isEmpty())
+			.map((one) -> one.path("running").asBoolean(true))
+			.toList();
+		return !running.isEmpty() && !running.contains(true);
 	}
 
 	/** Whether the archive has a plain copy of all that lies in a folder. */

@@ -80,10 +80,12 @@ record SetupServer(ServerCommand command, Server shell) {
 		return this.command.toString();
 	}
 
+	/** The end of a command, with its output below the name of the server. */
 	record Result(boolean succeeded, String text) {
 
 	}
 
+	/** A public key that the storage lacks, and the error of ssh. */
 	record Refusal(String key, String reason) {
 
 	}

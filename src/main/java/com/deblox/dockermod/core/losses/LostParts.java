@@ -183,14 +183,18 @@ public final class LostParts {
 	 */
 	public boolean competes(LostPart part) {
 		NodeName host = hostOf(part);
-		return host != null && !part.name().isEmpty()
-				&& (part.containers()
+		if (host == null || part.name().isEmpty()) {
+			return false;
+		}
+		return part.containers()
+			.stream()
+			.filter(LostPart.Container::replaced)
+			.flatMap((one) -> this.containers.byId(one.id()).stream())
+			.anyMatch((one) -> one.node().equals(host))
+				|| part.data()
 					.stream()
-					.anyMatch((one) -> one.replaced() && this.containers.on(host, one.id()) != null)
-						|| part.data()
-							.stream()
-							.anyMatch((one) -> volumeOf(part, one).findAny().isPresent() && isReplaced(part, one)
-									&& !part.setAside().contains(one.source())));
+					.anyMatch((one) -> volumeOf(part, one).findAny().isPresent() && isReplaced(part, one)
+							&& !part.setAside().contains(one.source()));
 	}
 
 	/**

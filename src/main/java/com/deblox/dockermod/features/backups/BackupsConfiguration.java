@@ -33,6 +33,7 @@ import com.deblox.dockermod.features.backups.save.BackupSequence;
 import com.deblox.dockermod.features.backups.save.Backups;
 import com.deblox.dockermod.features.backups.save.BusyProjects;
 import com.deblox.dockermod.features.backups.save.ExpectedData;
+import com.deblox.dockermod.features.backups.save.LostData;
 import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
@@ -45,7 +46,7 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(BackupProperties.class)
 @Import({ BackupsController.class, ServerMounts.class, BackupFilter.class, BackupSubjects.class, BackupJournals.class,
 		DataSwap.Settlement.class, BackupImages.class, Backups.class, BusyProjects.class, BackupPlanner.class,
-		BackupSequence.class, ExpectedData.class, SavedProjectReader.class, RestoreForwarder.class,
+		BackupSequence.class, ExpectedData.class, LostData.class, SavedProjectReader.class, RestoreForwarder.class,
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
 		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })

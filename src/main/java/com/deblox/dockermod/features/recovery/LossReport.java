@@ -127,12 +127,14 @@ public final class LossReport {
 	record Losses(List<Part> parts, boolean answers, List<String> olderNodes) {
 	}
 
+	/** What one host had of one project. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Part(String dockerInstance, String project, String owner, String state, List<Missing> data,
 			List<String> services, boolean active, boolean hasReplicas, boolean hasHome, boolean jobsWait,
 			boolean separate, @Nullable String backup, @Nullable String deployed) {
 	}
 
+	/** Data that is not back. */
 	record Missing(String source, String description, List<String> services) {
 	}
 

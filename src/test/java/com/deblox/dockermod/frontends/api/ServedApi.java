@@ -104,6 +104,8 @@ import static org.mockito.Mockito.mock;
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
+@MockitoBean(types = { NightlyBackups.class, BackupSetups.class, RunLease.class, CopyRemoval.class, LossReport.class,
+		LostParts.class })
 public abstract class ServedApi {
 
 	/** Selects the caller, in the form that nodes send to each other. */
@@ -137,24 +139,6 @@ public abstract class ServedApi {
 
 	@MockitoBean
 	public BackupRecords backupRecords;
-
-	@MockitoBean
-	NightlyBackups nightly;
-
-	@MockitoBean
-	BackupSetups setups;
-
-	@MockitoBean
-	RunLease runLease;
-
-	@MockitoBean
-	LossReport losses;
-
-	@MockitoBean
-	LostParts lostParts;
-
-	@MockitoBean
-	CopyRemoval copyRemoval;
 
 	@MockitoBean
 	public Evacuation evacuation;

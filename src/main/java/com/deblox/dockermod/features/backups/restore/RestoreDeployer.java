@@ -73,9 +73,7 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 		data.unloaded()
 			.forEach(
 					(dump) -> report.fail(DumpCommands.unloaded(dump, "the compose files do not start its container")));
-		if (copy == null) {
-			this.losses.deployed(run, project, plan);
-		}
+		this.losses.deployed(run, project, plan);
 		boolean hasAllVolumes = checkAnonymousVolumes(plan, this.projects.containersOf(project), report);
 		if (outcome.error() != null) {
 			boolean mustBuild = deploy.model()

@@ -30,9 +30,6 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.core.losses.LostPart;
-import com.deblox.dockermod.core.losses.LostParts;
-import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
@@ -83,12 +80,12 @@ public final class Backups {
 
 	private final BackupRecords records;
 
-	private final LostParts lostParts;
+	private final LostData lostData;
 
 	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, BusyProjects busy, Snapshots snapshots,
 			BackupSubjects subjects, ExpectedData expected, BackupRecords records, BackupImages images,
-			LostParts lostParts) {
-		this.lostParts = lostParts;
+			LostData lostData) {
+		this.lostData = lostData;
 		this.images = images;
 		this.records = records;
 		this.expected = expected;
@@ -302,7 +299,7 @@ public final class Backups {
 				&& found.getFirst().expectsContainers()) {
 			errors.add(MoveSelection.withoutContainers(subject.name()));
 		}
-		findLostData(found.getFirst()).forEach(errors::add);
+		this.lostData.findErrors(found.getFirst()).forEach(errors::add);
 		for (TaskMount mount : this.expected.findUnsavedOfTasks(subject, plans)) {
 			// projects have had complete backups beside such a task, which may never have
 			// run
@@ -315,21 +312,6 @@ public final class Backups {
 					+ " runs, which can fail that run: give their services the label " + Labels.BACKUP
 					+ ", or run it at another time."));
 		return plans;
-	}
-
-	/**
-	 * An archive without that data must not take the place of the last one that has it.
-	 */
-	private Stream<String> findLostData(SourceFinder.Found found) {
-		MoveOrder order = found.order();
-		return this.lostParts.absent()
-			.filter((part) -> order.kind().equals(MoveOrder.PROJECT) && part.name().equals(order.name()))
-			.map(LostPart::project)
-			.distinct()
-			.filter((project) -> (order.owner() != null) ? order.owner().equals(project.owner())
-					: this.subjects.directory().find(project).stream().anyMatch(ProjectEntry::isActive))
-			.flatMap((project) -> this.lostParts.missedBy(project, found.node()))
-			.map((part) -> LostParts.explain(part) + ".");
 	}
 
 	private List<NodeResponse> askForPlans(List<SourceFinder.Found> found, BackupMode mode, RequestContext context) {

@@ -19,7 +19,6 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
-import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -37,7 +36,6 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.function.SingletonSupplier;
 
 /** Asks all daemons and stores for the parts of a project, at its home. */
@@ -110,12 +108,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 
 	/** Returns a project, and those of its name and owner with files or deploys. */
 	private List<ProjectId> findRecords(ProjectId project) {
-		return Stream
-			.concat(Stream.of(project),
-					this.directory.find(project.projectName())
-						.stream()
-						.filter(ProjectEntry::hasRecords)
-						.map(ProjectEntry::id))
+		return Stream.concat(Stream.of(project), this.directory.withRecords(project.projectName()).stream())
 			.distinct()
 			.toList();
 	}
