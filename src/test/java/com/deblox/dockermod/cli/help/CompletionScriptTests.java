@@ -39,8 +39,8 @@ class CompletionScriptTests {
 	@Test
 	void completesCommandsAndOptions() throws Exception {
 		assertThat(complete("d")).containsExactly("deploy", "domains", "doctor", "download", "drain");
-		assertThat(complete("cluster ")).containsExactly("install", "create", "join", "address", "restore", "invite",
-				"leave");
+		assertThat(complete("cluster ")).containsExactly("install", "remove", "create", "join", "address", "restore",
+				"invite", "leave");
 		assertThat(complete("help cluster j")).containsExactly("join");
 		assertThat(complete("drain --t")).containsExactly("--timeout", "--token-file");
 		assertThat(complete("token create anna --role ")).containsExactly("admin", "user", "viewer");

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * decides, and then acts. A dry run ends after the plan.
  */
 public record StartingRestore(ProjectAdoption projects, RestoreSecrets secrets, Snapshots snapshots,
-		RestoreSurvey survey, ProjectCopies copies, BackupImages images, RestoreDeployer deployer) {
+		RestoreSurvey survey, ProjectCopies copies, BackupImages images, RestoreDeployer deployer,
+		RestoredLosses losses) {
 
 	/** Finds the home of a project that must start under its own name. */
 	Optional<NodeName> findHome(RestoreRequest request) {
@@ -42,7 +43,7 @@ public record StartingRestore(ProjectAdoption projects, RestoreSecrets secrets, 
 	void run(RestoreRun run, @Nullable ProjectCopy copy) {
 		StartFacts facts = look(run, copy);
 		RestorePlan plan = RestorePlan.of(run.request(), facts);
-		this.deployer.losses().check(run, facts.project(), plan);
+		this.losses.check(run, facts.project(), plan);
 		if (run.options().dryRun()) {
 			reportPlan(run, plan, facts.deploy());
 			facts.deploy().findings().objections().forEach(run.report()::fail);

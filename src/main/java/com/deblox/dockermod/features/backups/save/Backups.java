@@ -29,6 +29,7 @@ import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.images.BackupImages;
@@ -68,6 +69,8 @@ public final class Backups {
 
 	private final SourceFinder sources;
 
+	private final Holds holds;
+
 	private final BusyProjects busy;
 
 	private final Snapshots snapshots;
@@ -82,9 +85,9 @@ public final class Backups {
 
 	private final LostData lostData;
 
-	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, BusyProjects busy, Snapshots snapshots,
-			BackupSubjects subjects, ExpectedData expected, BackupRecords records, BackupImages images,
-			LostData lostData) {
+	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, BusyProjects busy,
+			Snapshots snapshots, BackupSubjects subjects, ExpectedData expected, BackupRecords records,
+			BackupImages images, LostData lostData) {
 		this.lostData = lostData;
 		this.images = images;
 		this.records = records;
@@ -94,6 +97,7 @@ public final class Backups {
 		this.cluster = cluster;
 		this.rights = rights;
 		this.sources = sources;
+		this.holds = holds;
 		this.busy = busy;
 	}
 
@@ -129,8 +133,8 @@ public final class Backups {
 		BackupManifest fields = BackupManifest.empty();
 		Map<NodeName, BackupPlan.Summary> summaries = plan(found, mode, context, errors, fields);
 		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
-		addMounts(found, summaries, fields);
-		addProject(summaries, fields);
+		PlannedFields.addMounts(found, summaries, fields);
+		PlannedFields.addProject(summaries, fields);
 		fields.addContainers(this.expected.describeTasks(summaries));
 		if (this.expected.hasSchedules(summaries)) {
 			fields.markSchedules();
@@ -194,7 +198,7 @@ public final class Backups {
 			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
 			.flatMap(List::stream)
 			.toList();
-		return this.busy.holds().take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
+		return this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
 	}
 
 	/**
@@ -224,44 +228,9 @@ public final class Backups {
 				plan.stopped().forEach(entry.putArray("stopped")::add);
 			}
 		});
-		addMounts(found, plans, fields);
+		PlannedFields.addMounts(found, plans, fields);
 		fields.setErrors(errors);
 		return preview;
-	}
-
-	/**
-	 * Lists the mounts of all hosts, the paths that the backup leaves out, and the hosts
-	 * that are lost or too old to report their mounts.
-	 */
-	private static void addMounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans,
-			BackupManifest manifest) {
-		manifest.setMounts(found.stream()
-			.flatMap((host) -> Stream.ofNullable(plans.get(host.node())))
-			.flatMap((plan) -> Stream.ofNullable(plan.mounts()))
-			.flatMap(List::stream)
-			.toList());
-		for (SourceFinder.Found host : found) {
-			BackupPlan.Summary plan = plans.get(host.node());
-			if (plan != null && plan.mounts() != null) {
-				Objects.requireNonNullElse(plan.staying(), Map.<String, String>of())
-					.forEach((path, reason) -> manifest.addLeftOut(host.node().value(), path, reason));
-			}
-			else {
-				manifest.addMountsUnknownOn(host.node().value());
-			}
-		}
-	}
-
-	/** Describes what a restore needs to start the project. */
-	private static void addProject(Map<NodeName, BackupPlan.Summary> plans, BackupManifest manifest) {
-		for (BackupPlan.Summary plan : plans.values()) {
-			if (plan.containers() != null) {
-				manifest.addContainers(plan.containers());
-			}
-			if (plan.project() != null && !manifest.hasProject()) {
-				manifest.setProject(plan.project());
-			}
-		}
 	}
 
 	private List<SourceFinder.Found> find(MoveOrder order, RequestContext context) {
