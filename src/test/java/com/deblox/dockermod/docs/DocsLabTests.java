@@ -120,8 +120,13 @@ class DocsLabTests extends LabTests {
 			endProblems();
 		}
 		new PageRun(page, PAGE_SECONDS, Path.of("script/cluster").toAbsolutePath().toString(), "shell", "node1")
-			.as(DocsLabTests::withLabNodes)
+			.as((line) -> withLabNodes(withLabImages(line)))
 			.run(page.commands("lab"));
+	}
+
+	/** The lab has only one version of PostgreSQL. */
+	private static String withLabImages(String line) {
+		return line.replace("postgres:16-alpine", "postgres:17-alpine");
 	}
 
 	/** In the pages a node has the name of its host, but in the lab it has a number. */
