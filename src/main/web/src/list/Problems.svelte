@@ -34,7 +34,11 @@
       return readable(output?.replace(/( Its last lines:)?\n[^]*/, '') ?? '');
     }
     const away = containerId ? undefined : containers.nodes.find((each) => each.dockerInstance === dockerInstance);
-    return output ?? (reason && readable(causeIn(reason))) ?? (away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '');
+    const seen = away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '';
+    if (kind === 'node-lost' || kind === 'node-stopped') {
+      return [seen, reason].filter(Boolean).join(', and ');
+    }
+    return output ?? (reason && readable(causeIn(reason))) ?? seen;
   }
 </script>
 
