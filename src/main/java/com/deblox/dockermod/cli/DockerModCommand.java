@@ -118,7 +118,8 @@ public final class DockerModCommand extends Invocation implements Runnable {
 			try {
 				BackupServers servers = new BackupServers(this, Subcommands.directory(parsed));
 				if (servers.areNeeded(Subcommands.has(parsed, Subcommand.Trait.CHANGE))) {
-					return servers.runOnOne(withoutNodeOptions(parsed.originalArgs()));
+					return servers.run(withoutNodeOptions(parsed.originalArgs()),
+							Subcommands.has(parsed, Subcommand.Trait.FILLS));
 				}
 			}
 			catch (RuntimeException ex) {

@@ -117,6 +117,9 @@ record Subcommand(String path, String released, String summary, @Nullable Functi
 		/** It opens that repository only with {@code --at}. */
 		REPOSITORY_WITH_AT,
 
+		/** It makes backups, so over ssh it runs once for each repository. */
+		FILLS,
+
 		/** It names the cluster before it changes it, unless that is a dry run. */
 		CHANGE,
 

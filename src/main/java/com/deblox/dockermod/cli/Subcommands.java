@@ -98,7 +98,7 @@ final class Subcommands {
 			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT,
 					Trait.CHANGE),
 			Subcommand.member("backups disable", Trait.CHANGE),
-			Subcommand.member("backups run", Trait.REPOSITORY, Trait.CHANGE),
+			Subcommand.member("backups run", Trait.REPOSITORY, Trait.FILLS, Trait.CHANGE),
 			Subcommand.member("backups secret", Trait.REPOSITORY), Subcommand.member("backups setup", Trait.CHANGE));
 
 	private static final List<Subcommand> DOMAINS = List.of(

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,7 +14,9 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.ClusterServers;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.NodeAddress;
+import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.connection.ServerCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +57,45 @@ public record BackupServers(Invocation command, @Nullable Path directory) {
 	}
 
 	/**
-	 * Runs a command on the first server that answers and has a repository, and never on
-	 * a second one.
+	 * Runs a command on the server with the newest backups.
 	 * @param arguments without the options that choose the node
+	 * @param fills whether it makes backups, and so runs once for each repository
 	 */
-	public int runOnOne(List<String> arguments) {
+	public int run(List<String> arguments, boolean fills) {
+		List<String> hosts = new NightlyClient(this.command::node).repositories().bestFirst();
+		if (hosts.size() < 2 || KnownServers.loginsOf(this.command).size() < 2) {
+			return runOnFirst(arguments);
+		}
+		if (!fills) {
+			return runOn(hosts.getFirst(), arguments).orElseGet(() -> runOnFirst(arguments));
+		}
+		int worst = ExitStatus.SUCCESS;
+		boolean hasFilledAny = false;
+		for (String host : hosts) {
+			OptionalInt status = runOn(host, arguments);
+			if (status.isEmpty()) {
+				this.command.err()
+					.printNow("Error: The context reaches no backups on " + host + ": run this command there.");
+			}
+			worst = Math.max(worst, status.orElse(ExitStatus.FAILED));
+			hasFilledAny |= status.equals(OptionalInt.of(ExitStatus.SUCCESS));
+		}
+		return (hasFilledAny && worst != ExitStatus.SUCCESS) ? ExitStatus.PARTIAL : worst;
+	}
+
+	private OptionalInt runOn(String host, List<String> arguments) {
+		return new ClusterServers(this.command).living((silent) -> {
+		}).filter((server) -> {
+			try (NodeClient node = server.connect()) {
+				return new NightlyClient(() -> node).host().equals(host);
+			}
+		}).findFirst().map((server) -> server.runIfExists(file(), arguments)).orElseGet(OptionalInt::empty);
+	}
+
+	/**
+	 * Takes the first server that answers and has a repository, and never a second one.
+	 */
+	private int runOnFirst(List<String> arguments) {
 		List<NodeAddress> silent = new ArrayList<>();
 		return new ClusterServers(this.command).living(silent::add)
 			.flatMapToInt((server) -> server.runIfExists(file(), arguments).stream())

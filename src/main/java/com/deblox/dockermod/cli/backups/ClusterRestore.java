@@ -13,12 +13,10 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.cli.CliEnvironment;
-import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Brings the backups of a lost cluster into a running one that has its secret. It
@@ -111,7 +109,7 @@ public final class ClusterRestore {
 		assignHosts(List.of());
 		return this.lease.holdDuring(() -> {
 			this.client.addSuccessors(this.hosts);
-			restoreNetworks();
+			series().restoreNetworks(this.plan.snapshot(), cluster());
 			restoreIngress(ingress);
 			series().restoreAll(pending(), this::upload);
 			noteContainers();
@@ -138,24 +136,6 @@ public final class ClusterRestore {
 
 	private List<String> nodes() {
 		return this.client.objects().usableHosts().stream().map(ClusterObjects.Host::name).toList();
-	}
-
-	private void restoreNetworks() {
-		Set<String> existing = this.client.objects().networks().keySet();
-		for (JsonNode network : cluster().json().path("networks")) {
-			BackupSubject subject = new BackupSubject("network", CliJson.text(network, "Name"), "", "");
-			try {
-				if (!existing.contains(subject.name())) {
-					this.client.objects().createNetwork(network);
-					this.table.put(subject,
-							new Row(this.plan.snapshot().shownTime(), Listing.NONE, Result.RESTORED, ""));
-				}
-			}
-			catch (CommandException ex) {
-				this.table.put(subject,
-						new Row(this.plan.snapshot().shownTime(), Listing.NONE, Result.FAILED, ex.getMessage()));
-			}
-		}
 	}
 
 	private void restoreIngress(Predicate<List<String>> ingress) {

@@ -43,6 +43,8 @@ public final class HostRecovery {
 
 	private final Repository repository;
 
+	private final List<StoredBackup> ofCluster;
+
 	private final Function<HostLoss, HostRecoveryPlan> planner;
 
 	private final Map<StoredBackup, String> passedOver = new LinkedHashMap<>();
@@ -65,10 +67,17 @@ public final class HostRecovery {
 				NightlySettings.of(Path.of(NightlySettings.FOLDER), environment).withPassword(environment), environment,
 				command.err());
 		List<StoredBackup> all = this.repository.backups();
-		this.planner = (now) -> HostRecoveryPlan.of(now, all, at, skipped, environment.clock());
+		this.repository.checkBelongsTo(this.client.clusterId(), all);
+		this.ofCluster = all.stream()
+			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
+			.toList();
+		HostRepositories others = StoredBackup.isLatest(at) ? this.client.repositories()
+				: new HostRepositories(List.of());
+		this.planner = (now) -> HostRecoveryPlan.of(now, all, at, skipped, environment.clock()).withoutOutdated(others);
 		this.plan = this.planner.apply(loss);
 		this.plan.backups()
 			.forEach((one) -> one.describeNewer(all, at, environment.clock())
+				.or(() -> others.describeNewer(one.subject(), one.time()))
 				.ifPresent((warning) -> this.passedOver.put(one, warning)));
 	}
 
@@ -132,9 +141,12 @@ public final class HostRecovery {
 				this.output.say(this.host + " is unregistered.");
 			}
 			RecoveryTable table = new RecoveryTable();
-			boolean hadDomains = !this.client.objects().hosts().contains(this.host) && replaceIngress(ingress, table);
+			if (!this.client.objects().hosts().contains(this.host)) {
+				replaceIngress(ingress, table);
+			}
 			this.plan = this.planner.apply(HostLoss.read(this.command.node(), this.host));
 			RestoreSeries series = seriesFor(table);
+			restoreNetworks(series);
 			series.restoreAll(this.plan.backups(), this::upload);
 			for (HostLoss.Part part : this.plan.starts()) {
 				series.confirmLease();
@@ -142,9 +154,33 @@ public final class HostRecovery {
 			}
 			noteStillMissing(table);
 			int status = finish(table);
-			sayWhatIsLeft(status, hadDomains);
+			sayWhatIsLeft(status);
 			return status;
 		});
+	}
+
+	/**
+	 * A run saves the cluster after its projects. Later runs lack the networks that only
+	 * the dead host had.
+	 */
+	private void restoreNetworks(RestoreSeries series) {
+		try {
+			this.plan.backups()
+				.stream()
+				.filter(StoredBackup::starts)
+				.map(StoredBackup::time)
+				.max(Comparator.naturalOrder())
+				.flatMap((last) -> Stream
+					.concat(this.ofCluster.stream().filter((one) -> !one.time().isBefore(last)),
+							this.ofCluster.reversed().stream())
+					.findFirst())
+				.ifPresent(
+						(snapshot) -> series.restoreNetworks(snapshot, ClusterBackup.read(this.repository, snapshot)));
+		}
+		catch (CommandException ex) {
+			// only a project that needs such a network fails, and names it
+			this.output.warning("The networks outside projects are not restored. " + ex.getMessage());
+		}
 	}
 
 	private RestoreSeries seriesFor(RecoveryTable table) {
@@ -160,7 +196,7 @@ public final class HostRecovery {
 	}
 
 	/** Adds the successor first, so that a repeat still finds the dead host. */
-	private boolean replaceIngress(Predicate<List<String>> ingress, RecoveryTable table) {
+	private void replaceIngress(Predicate<List<String>> ingress, RecoveryTable table) {
 		List<String> hosts = this.client.objects().ingressHosts();
 		if (hosts.equals(List.of(this.host)) && !ingress.test(List.of(this.successor))) {
 			note(table, new BackupSubject("cluster", "ingress", "", ""), Result.INCOMPLETE,
@@ -169,7 +205,6 @@ public final class HostRecovery {
 		if (hosts.contains(this.host) && this.client.objects().ingressHosts().size() > 1) {
 			this.client.objects().removeIngressHost(this.host);
 		}
-		return hosts.contains(this.host);
 	}
 
 	private NightlyClient.Restored upload(BackupContents contents, List<String> shared) {
@@ -231,6 +266,9 @@ public final class HostRecovery {
 					"It ran outside a project, so no backup has its settings: start it as you did before, or add "
 							+ RecoveryPlan.skipOption(one)
 							+ ". 'dockermod backups' lists its anonymous volumes by their ids"));
+		this.plan.elsewhere()
+			.forEach((one, advice) -> note(table, one, Result.ELSEWHERE,
+					advice + " To use this repository all the same, add --at now"));
 		this.plan.skipped().forEach((one) -> note(table, one, Result.LEFT_OUT, ""));
 		table.print(this.output);
 		this.plan.describe(this.command.environment().clock().instant()).forEach(this.output::say);
@@ -242,14 +280,14 @@ public final class HostRecovery {
 		table.put(subject, new Row(Listing.NONE, Listing.NONE, result, message));
 	}
 
-	private void sayWhatIsLeft(int status, boolean hadDomains) {
+	private void sayWhatIsLeft(int status) {
 		this.output.say((status != ExitStatus.SUCCESS)
 				? "Not everything is back: fix the errors, and repeat the command." : "The projects of " + this.host
 						+ " are back" + (this.plan.skipped().isEmpty() ? "." : ", except for what you have skipped."));
 		this.output.say("This is left to you:");
-		if (hadDomains) {
-			this.output.say("- Point the DNS records of your domains only at "
-					+ String.join(", ", this.client.objects().ingressHosts()) + ".");
+		List<String> serving = this.client.objects().ingressHosts();
+		if (!serving.isEmpty()) {
+			this.output.say("- Point the DNS records of your domains only at " + String.join(", ", serving) + ".");
 		}
 		this.output.say("- Give another address to the clients that used ports of " + this.host
 				+ ", such as docker contexts and CI.");

@@ -23,9 +23,15 @@ import tools.jackson.databind.JsonNode;
  * @param starts the projects that have lost only replicas, and so keep their version
  * @param missing what has no complete backup
  * @param containers those that ran outside projects, whose settings no backup has
+ * @param elsewhere the advice for each project of which another repository has a much
+ * newer backup
  */
 record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss.Part> starts,
-		List<BackupSubject> missing, List<BackupSubject> containers, List<BackupSubject> skipped) {
+		List<BackupSubject> missing, List<BackupSubject> containers, List<BackupSubject> skipped,
+		Map<BackupSubject, String> elsewhere) {
+
+	/** Two hosts make the backups of one hour after each other. */
+	private static final Duration SAME_RUN = Duration.ofMinutes(15);
 
 	static HostRecoveryPlan of(HostLoss loss, List<StoredBackup> all, String at, List<String> skipped, Clock clock) {
 		Map<BackupSubject, HostLoss.Part> wanted = new LinkedHashMap<>();
@@ -43,7 +49,13 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 					.stream()
 					.flatMap((data) -> subjectsOf(data, loss.host()))
 					.forEach((one) -> wanted.put(one, part));
-				part.services()
+				Stream
+					.concat(part.services().stream(),
+							part.data()
+								.stream()
+								.filter((data) -> CliJson.text(data, "source").isEmpty())
+								.flatMap((data) -> CliJson.texts(data, "services").stream()))
+					.distinct()
 					.forEach((name) -> containers.add(new BackupSubject("container", name, "", loss.host())));
 			}
 		}
@@ -62,7 +74,7 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 		starts.removeIf((part) -> unwanted.contains(part.subject()));
 		containers.removeIf((one) -> unwanted.contains(one) || wanted.containsKey(one));
 		HostRecoveryPlan plan = new HostRecoveryPlan(new LinkedHashMap<>(), starts, new ArrayList<>(), containers,
-				unwanted);
+				unwanted, new LinkedHashMap<>());
 		wanted.forEach((subject, part) -> StoredBackup
 			.choose(all.stream().filter((one) -> one.subject().equals(subject)).toList(), at, clock)
 			.ifPresentOrElse(
@@ -91,6 +103,21 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 			.stream()
 			.anyMatch((other) -> !other.subject().equals(subject)
 					&& new BackupContents(other).volumes().contains(subject.name()));
+	}
+
+	/**
+	 * Leaves the projects to another host's repository that would lose rows with this
+	 * one.
+	 */
+	HostRecoveryPlan withoutOutdated(HostRepositories others) {
+		Map<BackupSubject, Instant> times = new LinkedHashMap<>();
+		this.missing.forEach((subject) -> times.put(subject, Instant.EPOCH));
+		this.restores.keySet().forEach((backup) -> times.put(backup.subject(), backup.time().plus(SAME_RUN)));
+		times.forEach((subject, time) -> others.describeNewer(subject, time)
+			.ifPresent((advice) -> this.elsewhere.put(subject, advice)));
+		this.missing.removeIf(this.elsewhere::containsKey);
+		this.restores.keySet().removeIf((backup) -> this.elsewhere.containsKey(backup.subject()));
+		return this;
 	}
 
 	/** Returns the backups in the order of their restores. */

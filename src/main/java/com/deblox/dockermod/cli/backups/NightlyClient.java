@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.backups;
 
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,7 +123,7 @@ public final class NightlyClient {
 
 	/** Returns the name of the node, unless it is too old to know its host's setup. */
 	String requireHost() {
-		String host = CliJson.text(show(), "dockerInstance");
+		String host = host();
 		if (host.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED, "The node at " + node().address()
 					+ " has an older version of DockerMod, which lacks hourly backups and the setup over ssh: upgrade it first");
@@ -138,6 +139,25 @@ public final class NightlyClient {
 		reportHost(storage, JsonNodeFactory.instance.objectNode());
 	}
 
+	/** Tells which projects this host's repository has, and from when. */
+	void reportSaved(Stream<StoredBackup> backups) {
+		ObjectNode fields = JsonNodeFactory.instance.objectNode();
+		ObjectNode saved = fields.putObject("saved");
+		backups.filter((one) -> one.isComplete() && one.subject().isProject())
+			.sorted(Comparator.comparing(StoredBackup::time))
+			.forEachOrdered((one) -> saved.put(one.subject().key(), one.time().toEpochMilli()));
+		reportHost(null, fields);
+	}
+
+	/** Returns the name of the node, or an empty string if it is too old to tell. */
+	String host() {
+		return CliJson.text(show(), "dockerInstance");
+	}
+
+	HostRepositories repositories() {
+		return new HostRepositories(CliJson.printableCopy(show().path("hosts")).valueStream().toList());
+	}
+
 	void reportHour(String error) {
 		reportHost(null, JsonNodeFactory.instance.objectNode().put("hourError", error));
 	}
@@ -148,7 +168,7 @@ public final class NightlyClient {
 
 	/** An older node would take this report for the end of a night. */
 	private void reportHost(@Nullable Storage storage, ObjectNode fields) {
-		String host = CliJson.text(show(), "dockerInstance");
+		String host = host();
 		if (host.isEmpty()) {
 			return;
 		}

@@ -177,6 +177,10 @@ final class NightlyRun implements BackupSeries.Destination {
 	private BackupSeries.Result saveArchives() {
 		this.repository.awaitUnlocked();
 		BackupSeries.Result series = series(false);
+		// a project that is gone for long would only make the record grow
+		Instant oldest = this.clock.instant().minus(Duration.ofDays(30));
+		attempt("The cluster does not know what the repository has", () -> this.client.reportSaved(
+				Stream.concat(this.before.stream(), this.stored.stream()).filter((one) -> one.time().isAfter(oldest))));
 		this.errors.addAll(series.errors());
 		// the project of a user has a problem of its own, which that user sees
 		List<String> lacking = series.lacking()

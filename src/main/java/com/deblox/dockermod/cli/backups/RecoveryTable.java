@@ -49,7 +49,9 @@ final class RecoveryTable {
 							+ row.message().strip());
 			}
 		});
-		table.print(output.out());
+		if (!this.rows.isEmpty()) {
+			table.print(output.out());
+		}
 	}
 
 	int status() {
@@ -67,8 +69,8 @@ final class RecoveryTable {
 		RESTORED("restored"), EARLIER("restored earlier"), STOPPED("restored, stopped"), LEFT_OUT("left out"),
 		DATA_ONLY("data only"), INCOMPLETE("incomplete"), FAILED("failed"), EXISTS("exists"),
 		NOT_STARTED("not started"), NO_BACKUP("no backup"), PLANNED("would be restored"),
-		PLANNED_DATA("would be data only"), WOULD_FAIL("would fail"), STARTED("started"),
-		PLANNED_START("would be started");
+		PLANNED_DATA("would be data only"), WOULD_FAIL("would fail"), ELSEWHERE("newer on another host"),
+		STARTED("started"), PLANNED_START("would be started");
 
 		private final String text;
 

@@ -7,10 +7,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
+import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Restores the backups of a lost cluster or host one after the other, goes on after a
@@ -32,6 +35,25 @@ record RestoreSeries(NightlyClient client, NightlyLease lease, BackupOutput outp
 				.ifPresentOrElse((obstacle) -> note(backup, Result.WOULD_FAIL, obstacle),
 						() -> note(backup, (lacksContainers(backup) && !new BackupContents(backup).wasStopped())
 								? Result.PLANNED_DATA : Result.PLANNED, ""));
+		}
+	}
+
+	/**
+	 * Creates the missing networks outside projects, from the cluster's part of a backup.
+	 */
+	void restoreNetworks(StoredBackup snapshot, ClusterBackup cluster) {
+		Set<String> existing = this.client.objects().networks().keySet();
+		for (JsonNode network : cluster.json().path("networks")) {
+			BackupSubject subject = new BackupSubject("network", CliJson.text(network, "Name"), "", "");
+			try {
+				if (!existing.contains(subject.name())) {
+					this.client.objects().createNetwork(network);
+					this.table.put(subject, new Row(snapshot.shownTime(), Listing.NONE, Result.RESTORED, ""));
+				}
+			}
+			catch (CommandException ex) {
+				this.table.put(subject, new Row(snapshot.shownTime(), Listing.NONE, Result.FAILED, ex.getMessage()));
+			}
 		}
 	}
 

@@ -29,14 +29,19 @@ final class RestoreSource {
 		if (at == null) {
 			return BackupInput.read(file, environment, reader);
 		}
-		Repository repository = new Repository(
-				NightlySettings.of(Path.of(NightlySettings.FOLDER), environment).withPassword(environment), environment,
-				command.err());
+		NightlySettings settings = NightlySettings.of(Path.of(NightlySettings.FOLDER), environment)
+			.withPassword(environment);
+		Repository repository = new Repository(settings, environment, command.err());
 		if (this.chosen == null) {
 			List<StoredBackup> all = repository.backups();
 			this.chosen = choose(all, file.toString(), at, environment.clock());
 			this.chosen.describeNewer(all, at, environment.clock())
 				.ifPresent((newer) -> command.err().printNow("Warning: " + newer));
+			if (StoredBackup.isLatest(at) && new Storage(settings).isOnOwnDisk()) {
+				new NightlyClient(command::node).repositories()
+					.describeNewer(this.chosen.subject(), this.chosen.time())
+					.ifPresent((newer) -> command.err().printNow("Warning: " + newer));
+			}
 			command.out()
 				.printNow("Reading the backup of " + this.chosen.subject().fullName() + " from "
 						+ this.chosen.shownTime() + ".");

@@ -65,7 +65,7 @@ record ServersSetup(BackupServers servers, String location, UnaryOperator<Nightl
 			setUp(chosen, arguments, given);
 			if (wanted.localFolder().isPresent() && chosen.size() > 1) {
 				output().say(
-						"Unless they share that folder, each has a repository of its own, and 'dockermod --node ssh://USER@HOST backups run' fills only that of one.");
+						"Unless they share that folder, each has a repository of its own, and 'dockermod backups run' in this context fills them all.");
 			}
 		}
 		if (chosen.size() < Math.min(ENOUGH, new ClusterObjects(command().node()).usableHosts().size())) {

@@ -144,6 +144,10 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return isId(at) && this.id.startsWith(normalize(at));
 	}
 
+	static boolean isLatest(String at) {
+		return normalize(at).equals("latest");
+	}
+
 	static boolean isId(String at) {
 		return normalize(at).matches("[0-9a-f]{8}|[0-9a-f]{64}");
 	}

@@ -174,8 +174,8 @@ public final class LostParts {
 	}
 
 	private Stream<ResourceEntry> volumeOf(LostPart part, LostPart.Data data) {
-		return Stream.ofNullable(hostOf(part))
-			.flatMap((host) -> Stream.ofNullable(this.resources.volume(data.source(), host)));
+		NodeName host = hostOf(part);
+		return (host != null) ? Stream.ofNullable(this.resources.volume(data.source(), host)) : Stream.empty();
 	}
 
 	/**

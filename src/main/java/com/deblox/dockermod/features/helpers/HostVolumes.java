@@ -28,9 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record HostVolumes(DataHost host, String work) {
 
-	/** Follows the former name of a volume that {@link #setAside} has created. */
-	public static final String ASIDE = ".dockermod-replaced-";
-
 	private static final String DATA = "/_data";
 
 	private static final String NEW = ".dockermod-new-";
@@ -73,11 +70,6 @@ public record HostVolumes(DataHost host, String work) {
 	/** Whether a move has created a volume for its own use, or has left it behind. */
 	public static boolean isOfMove(VolumeDetails volume) {
 		return Stream.of(Labels.HELPER, Labels.MOVED).anyMatch(volume::hasLabel);
-	}
-
-	/** Whether a node has named a volume, as for the copy or the old data of a move. */
-	public static boolean isNamedByNode(String volume) {
-		return Stream.of(NEW, OLD, ASIDE).anyMatch(volume::contains);
 	}
 
 	public String stagingName(String volume) {

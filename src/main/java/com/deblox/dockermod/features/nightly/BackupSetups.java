@@ -4,10 +4,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +38,18 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 		return this.nodes.self().value();
 	}
 
+	/**
+	 * Tells a command which living hosts make backups, and what their repositories have.
+	 */
+	List<Map<String, Object>> describe() {
+		return this.records.setups()
+			.stream()
+			.filter((one) -> this.nodes.member(hostOf(one)) != null)
+			.map((one) -> Map.<String, Object>of("dockerInstance", hostOf(one).value(), "storage",
+					setupOf(one).storage(), "saved", setupOf(one).saved()))
+			.toList();
+	}
+
 	/** Notes what a command says of this host. A missing field stays as it is. */
 	void report(JsonNode fields) {
 		long now = this.clock.millis();
@@ -48,13 +60,18 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 	}
 
 	private static BackupRecord.Setup changed(BackupRecord.@Nullable Setup last, JsonNode fields, long now) {
-		BackupRecord.Setup before = (last != null) ? last : new BackupRecord.Setup("", now, 0, "");
+		BackupRecord.Setup before = (last != null) ? last : new BackupRecord.Setup("", now, 0, "", Map.of());
 		String storage = fields.path("storage").asString(before.storage());
 		String error = fields.path("hourError").asString(before.error());
 		boolean hourly = fields.path("hourly").asBoolean(before.hour() > 0);
 		boolean isFresh = before.hour() == 0 || (fields.has("hourError") && error.isEmpty());
 		return new BackupRecord.Setup(storage, storage.equals(before.storage()) ? before.since() : now,
-				!hourly ? 0 : isFresh ? now : before.hour(), hourly ? error : "");
+				!hourly ? 0 : isFresh ? now : before.hour(), hourly ? error : "",
+				fields.has("saved")
+						? fields.path("saved")
+							.propertyStream()
+							.collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asLong(0)))
+						: before.saved());
 	}
 
 	@Override
@@ -90,24 +107,32 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 
 	private Stream<Problem> besideData(List<BackupRecord> hosts) {
 		long newest = hosts.stream().mapToLong(BackupRecord::completed).max().orElse(0);
-		Map<String, Long> storages = hosts.stream()
+		List<BackupRecord.Setup> used = hosts.stream()
 			.filter((one) -> one.completed() > newest - UNUSED.toMillis())
 			.map(BackupSetups::setupOf)
+			.toList();
+		Map<String, Long> storages = used.stream()
 			.collect(Collectors.toMap(BackupRecord.Setup::storage, BackupRecord.Setup::since, Math::min));
-		if (storages.size() != 1) {
-			return Stream.empty();
-		}
-		Instant since = Instant.ofEpochMilli(Collections.min(storages.values()));
+		String remedy = (storages.size() == 1)
+				? "run 'dockermod backups setup' with an sftp: or s3: storage, or on a second host"
+				: "fill the other repository with 'dockermod backups run', from a laptop or on its host";
 		return this.nodes.all()
 			.stream()
 			.map(Node::name)
 			.filter((host) -> storages.containsKey(host.value()))
 			.flatMap((host) -> this.records.withDataOn(host)
 				.stream()
-				.map((project) -> Problem.of(Problem.Kind.BACKUP_AT_RISK, host, project.title(), project.owner(), since,
-						"its data and the only repository are both on " + host
-								+ ": run 'dockermod backups setup' with an sftp: or s3: storage, or on a second host",
-						"")));
+				.filter((project) -> storages.size() == 1 || storagesOf(project, used).equals(Set.of(host.value())))
+				.map((project) -> Problem.of(Problem.Kind.BACKUP_AT_RISK, host, project.title(), project.owner(),
+						Instant.ofEpochMilli(storages.getOrDefault(host.value(), 0L)),
+						"its data and its only backups are both on " + host + ": " + remedy, "")));
+	}
+
+	private static Set<String> storagesOf(BackupSubject project, List<BackupRecord.Setup> setups) {
+		return setups.stream()
+			.filter((one) -> one.saved().containsKey(project.key()))
+			.map(BackupRecord.Setup::storage)
+			.collect(Collectors.toSet());
 	}
 
 	private static BackupRecord.Setup setupOf(BackupRecord host) {

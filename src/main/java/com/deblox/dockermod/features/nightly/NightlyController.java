@@ -65,7 +65,7 @@ class NightlyController {
 		administrator(request);
 		return Map.of("cluster", this.nightly.clusterId(), "successors", this.nightly.successors(), "restored",
 				this.nightly.records().restored(), "recovery", this.nightly.recovery(), "dockerInstance",
-				this.setups.self());
+				this.setups.self(), "hosts", this.setups.describe());
 	}
 
 	@PostMapping("/cluster/backups/nightly")

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
@@ -30,12 +30,18 @@ import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.HostPaths;
-import com.deblox.dockermod.features.helpers.HostVolumes;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from the index what a host has of each project. It answers from memory. */
 record HostInventory(ProjectDirectory directory, ContainerIndex containers, ResourceIndex resources,
 		ProjectCatalog catalog, PlacementProperties placement) {
+
+	/**
+	 * The index lacks the labels of the containers and volumes that nodes create for
+	 * themselves, and that no backup has.
+	 */
+	private static final Pattern OF_NODE = Pattern
+		.compile("dockermod-(ingress|(helper|move|files|builder)-.*)|.*\\.dockermod-(new|old|replaced)-.*");
 
 	List<LostPart> of(Node host) {
 		if (host.engine() == null) {
@@ -68,13 +74,13 @@ record HostInventory(ProjectDirectory directory, ContainerIndex containers, Reso
 
 	private boolean counts(ContainerEntry container) {
 		boolean isOfNode = container.project().isEmpty()
-				&& (container.name().equals(Provenance.INGRESS) || container.labels().containsKey(Labels.RUNS_NODE));
+				&& (OF_NODE.matcher(container.name()).matches() || container.labels().containsKey(Labels.RUNS_NODE));
 		return !isOfNode && !container.has(ReplicaTrait.ONE_OFF) && !this.containers.isSuperseded(container);
 	}
 
 	private boolean hasOwnData(@Nullable ResourceEntry volume) {
 		return volume != null && !this.placement.isShared(volume.storage())
-				&& !(volume.project().isEmpty() && HostVolumes.isNamedByNode(volume.name()));
+				&& !(volume.project().isEmpty() && OF_NODE.matcher(volume.name()).matches());
 	}
 
 	private LostPart describe(Node host, ProjectName project, List<ContainerEntry> own, List<ResourceEntry> volumes) {

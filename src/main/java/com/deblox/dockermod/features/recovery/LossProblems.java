@@ -52,7 +52,7 @@ record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, L
 			return "no backup";
 		}
 		Duration age = Duration.between(Instant.parse(time), this.clock.instant()).abs();
-		return "last backup " + ((age.toHours() < 2) ? age.toMinutes() + " min"
+		return "last backup " + ((age.toHours() < 2) ? Math.max(1, age.toMinutes()) + " min"
 				: (age.toDays() < 2) ? age.toHours() + " h" : age.toDays() + " days") + " ago";
 	}
 

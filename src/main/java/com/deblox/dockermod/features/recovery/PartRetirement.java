@@ -41,6 +41,8 @@ record PartRetirement(LostParts parts, DataHosts hosts, ToolContainers tools, Co
 
 	private static final Logger logger = LoggerFactory.getLogger(PartRetirement.class);
 
+	private static final String SUFFIX = ".dockermod-replaced-";
+
 	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
 		.withZone(ZoneOffset.UTC);
 
@@ -75,8 +77,7 @@ record PartRetirement(LostParts parts, DataHosts hosts, ToolContainers tools, Co
 				.allMatch((row) -> ids.contains(row.id()))));
 		List<VolumeDetails> free = isFree.getOrDefault(true, List.of());
 		List<VolumeDetails> moved = free.stream().filter(HostVolumes::hasOwnData).toList();
-		UnaryOperator<String> newName = (name) -> name + HostVolumes.ASIDE
-				+ TIME.format(Instant.ofEpochMilli(part.lost()));
+		UnaryOperator<String> newName = (name) -> name + SUFFIX + TIME.format(Instant.ofEpochMilli(part.lost()));
 		List<String> aside = Stream
 			.of(part.setAside().stream(), moved.stream().map(VolumeDetails::name).map(newName),
 					isFree.getOrDefault(false, List.of()).stream().map(VolumeDetails::name),

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.frontends.doctor;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ final class Diagnosis {
 		for (Node node : this.report.nodes()) {
 			String name = node.name().value();
 			if (node.state() == NodeState.LOST) {
-				error("node", name, name + " is lost since " + node.since(),
+				error("node", name, name + " is lost since " + node.since().truncatedTo(ChronoUnit.SECONDS),
 						"Its containers answer 503, and lists say that they are not complete.",
 						"start DockerMod on it. If the host is dead, bring its projects back with 'dockermod nodes recover "
 								+ name + "'. If you need nothing of it, run 'dockermod nodes unregister " + name + "'");

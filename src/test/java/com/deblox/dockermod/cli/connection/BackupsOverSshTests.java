@@ -124,6 +124,19 @@ class BackupsOverSshTests {
 	}
 
 	@Test
+	void recoveryOpensTheFolderWithTheNewestBackupsAndARunFillsEach() throws IOException {
+		create("a/nightly.env", "c/nightly.env");
+		Objects.requireNonNull(this.nodes.get("a")).json("/cluster/backups/nightly", """
+				{"dockerInstance": "a", "hosts": [{"dockerInstance": "a", "storage": "a", "saved": {"shop": 1}},
+				{"dockerInstance": "c", "storage": "c", "saved": {"shop": 2}}]}""");
+		this.laptop.succeed("nodes recover b");
+		assertThat(this.laptop.out).isEqualTo("on c\n");
+		this.laptop.write("c/status", "1");
+		assertThat(this.laptop.run("backups run")).isEqualTo(4);
+		assertThat(this.laptop.out).isEqualTo("on c\non a\n");
+	}
+
+	@Test
 	void serverOfAnotherClusterRunsNothing() throws IOException {
 		create("b/nightly.env", "c/off");
 		Objects.requireNonNull(this.nodes.get("b")).cluster("other", "new");

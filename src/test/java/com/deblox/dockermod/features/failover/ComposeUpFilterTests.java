@@ -22,7 +22,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.replication.MemoryMaps;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -69,7 +69,8 @@ class ComposeUpFilterTests {
 
 	private final CopyRecords copies = new CopyFixtures("a").copies;
 
-	private final Leftovers leftovers = new Leftovers(MemoryMaps.create(), this.copies, this.index, this.resources);
+	private final Leftovers leftovers = new Leftovers(new MemoryMap<Leftover>().map, this.copies, this.index,
+			this.resources);
 
 	private final List<String> lost = new ArrayList<>();
 

@@ -81,6 +81,18 @@ class BackupSetupsTests {
 	}
 
 	@Test
+	void secondFolderProtectsAProjectOnlyOnceItHasItsBackup() {
+		List.of("a", "b").forEach((host) -> report(0, host, "storage", host));
+		report(0, "a", "saved", Map.of("project//shop/", 1));
+		assertThat(at(0).problems()).singleElement()
+			.extracting(Problem::reason)
+			.asString()
+			.contains("dockermod backups run");
+		report(0, "b", "saved", Map.of("project//shop/", 2));
+		assertThat(at(0).problems()).isEmpty();
+	}
+
+	@Test
 	void repositoryThatNobodyFillsProtectsNothing() {
 		report(0, "b", "storage", "");
 		report(48, "a", "storage", "a");

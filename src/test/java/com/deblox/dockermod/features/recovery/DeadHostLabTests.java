@@ -174,6 +174,9 @@ class DeadHostLabTests extends LabTests {
 				"services: {db: {IDLE, volumes: ['data:/d', /own]}}\nvolumes: {data: {}}");
 		deploy(node1, "reports", "node3",
 				"services: {job: {image: busybox, volumes: ['data:/d'], labels: {dockermod.schedule: '@yearly'}}}\nvolumes: {data: {}}");
+		MoveLab.onDaemon("node3", "network create outside");
+		deploy(node1, "agent", "node3",
+				"services: {agent: {IDLE}}\nnetworks: {default: {name: outside, external: true}}");
 		DeployLab front = deploy(node1, "front", "node3", "services: {web: {IDLE, scale: 3}}\nSPREAD");
 		MoveLab.onDaemon("node3", "run --rm -v loose:/d busybox touch /d/rows");
 		sh("notes-db-1", "echo rows | tee /d/rows /own/rows");
@@ -197,7 +200,7 @@ class DeadHostLabTests extends LabTests {
 			.doesNotContainPattern("(reports|notes|front) +node3");
 		notes.deploy("--from-checkout", "--pull", "never");
 		front.deploy("--from-checkout", "--pull", "never");
-		assertThat(DeployLab.names()).hasSize(4);
+		assertThat(DeployLab.names()).hasSize(5);
 		run(0, "backups run");
 
 		MoveLab.onDaemon(MoveLab.hostOf("front-web-1").equals("node1") ? "node2" : "node1",

@@ -15,7 +15,7 @@ import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.cluster.replication.MemoryMaps;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -83,7 +83,7 @@ final class LossScene {
 		given(this.nodes.isLost(C)).will((call) -> Stream.ofNullable(this.known.get(C)).anyMatch(Node::isLost));
 		given(this.nodes.isForgotten(C)).will((call) -> !this.known.containsKey(C));
 		given(this.nodes.presentName(any(), anyLong())).will((call) -> call.getArgument(0));
-		this.parts = new LostParts(MemoryMaps.create(), this.nodes, this.index, this.resources, clock);
+		this.parts = new LostParts(new MemoryMap<LostPart>().map, this.nodes, this.index, this.resources, clock);
 		PlacementProperties placement = mock();
 		given(placement.isShared("/mnt/nfs")).willReturn(true);
 		this.watch = new LossWatch(this.nodes,

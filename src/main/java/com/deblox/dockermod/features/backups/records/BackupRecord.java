@@ -109,8 +109,10 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * @param hour the end of its last hourly run without an error, or else the time of
 	 * the setup; 0 without hourly backups
 	 * @param error why its last hourly run was not complete, or an empty string
+	 * @param saved the time of each project's last complete backup in the repository, by
+	 * the key of its subject
 	 */
-	public record Setup(String storage, long since, long hour, String error) {
+	public record Setup(String storage, long since, long hour, String error, Map<String, Long> saved) {
 
 		public Setup {
 			error = shortened(error);

@@ -104,9 +104,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	public List<BackupSubject> withDataOn(NodeName host) {
 		return this.subjects.projects()
 			.stream()
-			.filter((one) -> !isCopy(one.subject()) && new BackupSubjects.Found(one.subject(), host,
-					one.containers().stream().filter((container) -> container.node().equals(host)).toList())
-				.hasData())
+			.filter((one) -> !isCopy(one.subject()) && this.subjects.hasDataOn(one, host))
 			.map(BackupSubjects.Found::subject)
 			.toList();
 	}

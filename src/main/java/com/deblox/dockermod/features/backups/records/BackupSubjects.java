@@ -154,6 +154,17 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 		return (found.size() == 1) ? found.getFirst() : null;
 	}
 
+	/** Also counts the volumes that only jobs mount. */
+	boolean hasDataOn(Found project, NodeName host) {
+		return new Found(project.subject(), host,
+				project.containers().stream().filter((one) -> one.node().equals(host)).toList())
+			.hasData()
+				|| this.directory.get(ProjectId.at(project.subject().project(), project.home()))
+					.volumes()
+					.stream()
+					.anyMatch((volume) -> volume.node().equals(host));
+	}
+
 	/** Finds a subject again, unless it is gone. */
 	Optional<Found> find(BackupSubject subject) {
 		return (subject.kind().equals(MoveOrder.PROJECT) ? subjectsOf(this.directory.find(subject.project()))

@@ -1,0 +1,64 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class HostRecoveryPlanTests {
+
+	private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+
+	private final HostLoss loss = new HostLoss("b", CliJson.read("""
+			{"parts": [{"project": "shop", "active": true, "services": ["db"], "data": [{"source": "shop_data"}]},
+			{"project": "wiki", "active": true, "data": [{"source": "wiki_data"}]},
+			{"project": "front", "active": true, "hasReplicas": true, "services": ["web"]},
+			{"project": "gone", "state": "given-up", "active": true, "services": ["web"]},
+			{"project": "", "data": [{"source": "lent"}, {"source": "", "services": ["cache"]}]}]}"""));
+
+	private final List<StoredBackup> backups = List.of(new StoredBackup("1", NOON, "shop.tar", List.of("kind=project",
+			"name=shop", "volume=lent", "stopped", StoredBackup.STARTS, StoredBackup.COMPLETE)));
+
+	@Test
+	void ofRestoresDataStartsReplicasAndNamesTheRest() {
+		HostRecoveryPlan plan = plan(List.of());
+		assertThat(plan.backups()).singleElement()
+			.matches((one) -> new BackupContents(one).isToStart(), "starts, because it ran at the loss");
+		assertThat(plan.starts()).map((part) -> part.subject().name()).containsExactly("front");
+		assertThat(plan.missing()).map(BackupSubject::name).containsExactly("wiki");
+		assertThat(plan.containers()).map(BackupSubject::name).containsExactly("cache");
+		assertThat(plan(List.of("wiki")).missing()).isEmpty();
+		assertThatThrownBy(() -> plan(List.of("wikki"))).hasMessageContaining("matches no backup");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, wiki", "60, wiki shop" })
+	void withoutOutdatedLeavesProjectsToARepositoryWithMuchNewerBackups(int minutes, String left) {
+		long time = NOON.plus(Duration.ofMinutes(minutes)).toEpochMilli();
+		JsonNode other = JsonMapper.shared()
+			.valueToTree(
+					Map.of("dockerInstance", "c", "saved", Map.of("project//shop/", time, "project//wiki/", time)));
+		HostRecoveryPlan plan = plan(List.of()).withoutOutdated(new HostRepositories(List.of(other)));
+		assertThat(plan.elsewhere().keySet()).map(BackupSubject::name).containsExactly(left.split(" ", -1));
+		assertThat(plan.missing()).isEmpty();
+		assertThat(plan.backups()).hasSize(left.contains("shop") ? 0 : 1);
+	}
+
+	private HostRecoveryPlan plan(List<String> skipped) {
+		return HostRecoveryPlan.of(this.loss, this.backups, "latest", skipped, Clock.fixed(NOON, ZoneOffset.UTC));
+	}
+
+}
