@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.index;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -127,7 +128,8 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 			home = keepHeir(entry.project(), home, this.nodes.presentName(before.home(), entry.created()));
 		}
 		if (!this.nodes.isGone(home)) {
-			return home;
+			return (home.equals(entry.node()) || !isInOverlay(entry)) ? home
+					: findHeir(entry.project(), home).orElse(home);
 		}
 		// a container outside the overlays, such as a sidecar, gets the heir of the
 		// others
@@ -150,7 +152,11 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 			return volume;
 		}
 		Set<NodeName> homes = this.containers.homes(volume.project());
-		if (homes.contains(volume.home())) {
+		Optional<NodeName> heir = findHeir(volume.project(), volume.home());
+		if (heir.isPresent()) {
+			return volume.withHome(heir.get().value());
+		}
+		if (homes.contains(volume.home()) && !this.resources.isReplaced(volume.project(), volume.home())) {
 			return volume;
 		}
 		ResourceEntry before = this.resources.volume(volume.name(), volume.node());
@@ -166,11 +172,27 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 	 * @param indexed the home that the index has so far
 	 */
 	private NodeName keepHeir(String project, NodeName first, NodeName indexed) {
-		return (indexed.equals(first) || this.nodes.isGone(first)
-				|| (hasOwnPart(first, project) && !this.resources.isReplaced(project, first))) ? first : indexed;
+		return (indexed.equals(first) || this.nodes.isGone(first) || hasOwnPart(first, project)) ? first : indexed;
+	}
+
+	/**
+	 * Finds the home of a project's other containers, if its first one is back without a
+	 * part of it. After a stop of all nodes, only labels are left to ask.
+	 */
+	private Optional<NodeName> findHeir(String project, NodeName first) {
+		List<NodeName> others = this.containers.homes(project).stream().filter((home) -> !home.equals(first)).toList();
+		return others.stream()
+			.findFirst()
+			.filter((heir) -> others.size() == 1 && isKnown(heir) && !hasOwnPart(first, project)
+					&& this.containers.byProject(project)
+						.stream()
+						.anyMatch((part) -> part.node().equals(heir) && part.home().equals(heir) && isInOverlay(part)));
 	}
 
 	private boolean hasOwnPart(NodeName host, String project) {
+		if (this.resources.isReplaced(project, host)) {
+			return false;
+		}
 		return this.containers.byProject(project)
 			.stream()
 			.anyMatch((part) -> part.node().equals(host) && part.home().equals(host))

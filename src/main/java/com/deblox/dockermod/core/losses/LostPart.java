@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.losses;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -37,6 +38,10 @@ public record LostPart(String node, String daemon, String owner, String name, lo
 
 	public List<Data> missing() {
 		return this.data.stream().filter(Data::missing).toList();
+	}
+
+	public String describeMissing() {
+		return missing().stream().map(Data::describe).collect(Collectors.joining(", "));
 	}
 
 	/**

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
@@ -68,7 +67,7 @@ public final class LostParts {
 		});
 		containers.addSuperseded(this::isSuperseded);
 		resources.setReplaced((project, host) -> open().anyMatch((part) -> part.state() == LostPart.State.REPLACED
-				&& part.project().key().equals(project) && host.equals(hostOf(part))));
+				&& part.project().key().equals(project) && mayBeOn(host, part)));
 	}
 
 	private static String shortId(String id) {
@@ -113,6 +112,13 @@ public final class LostParts {
 			.map(Node::name)
 			.findFirst()
 			.orElse(null);
+	}
+
+	/** A starting node can report its containers before its daemon's id. */
+	private boolean mayBeOn(NodeName host, LostPart part) {
+		Node node = this.nodes.find(host);
+		return (node != null && node.engine() != null) ? node.engine().id().equals(part.daemon())
+				: host.value().equals(part.node());
 	}
 
 	/**
@@ -211,9 +217,8 @@ public final class LostParts {
 
 	/** Says which data is missing, and what a user can do. */
 	public static String explain(LostPart part) {
-		return "The project " + part.name() + " has lost "
-				+ part.missing().stream().map(LostPart.Data::describe).collect(Collectors.joining(", ")) + " with "
-				+ part.node() + ". An administrator can restore that data with 'dockermod nodes recover " + part.node()
+		return "The project " + part.name() + " has lost " + part.describeMissing() + " with " + part.node()
+				+ ". An administrator can restore that data with 'dockermod nodes recover " + part.node()
 				+ "' or 'dockermod backups restore', or give it up with 'dockermod backups create --forget "
 				+ part.project().asArguments() + "'";
 	}

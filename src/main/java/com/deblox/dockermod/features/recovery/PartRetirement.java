@@ -26,6 +26,7 @@ import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
+import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -37,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * Retires the containers, volumes and networks of this host that were replaced while it
  * was gone. It deletes no data, and each step can be repeated after a crash.
  */
-record PartRetirement(LostParts parts, DataHosts hosts, ToolContainers tools, ContainerIndex index) {
+record PartRetirement(LostParts parts, DataHosts hosts, ToolContainers tools, ContainerIndex index,
+		PlaceClaims claims) {
 
 	private static final Logger logger = LoggerFactory.getLogger(PartRetirement.class);
 
@@ -96,6 +98,11 @@ record PartRetirement(LostParts parts, DataHosts hosts, ToolContainers tools, Co
 				new HostVolumes(self, work).setAside(moved, newName);
 				return moved;
 			});
+		}
+		if (part.home() && part.otherHomes().isEmpty() && !part.name().isEmpty()
+				&& !(old.isEmpty() && free.isEmpty())) {
+			// or this node's clients would mean a copy of their own, and start it empty
+			this.claims.moved(part.project().key(), self.name(), client.context());
 		}
 		old.forEach((row) -> discard(row, part, client));
 		free.forEach((volume) -> client.executeIfFound("DELETE", DockerPath.of("volumes", volume.name())));

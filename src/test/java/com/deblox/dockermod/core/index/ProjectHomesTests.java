@@ -72,6 +72,25 @@ class ProjectHomesTests {
 	}
 
 	@Test
+	void homeWhenTheFirstOneReturnsWithAReplacedContainerStaysTheHeir() {
+		this.homes.resources().setReplaced((project, host) -> host.value().equals("c"));
+		this.containers.put("old", container("old", "c", "c"));
+		IndexFixtures.put(this.resources,
+				this.homes.withPresentHome(IndexFixtures.volume("shop_data", "b", "shop").withHome("c")));
+		List.of("a", "b").forEach(this::track);
+		assertThat(this.homes.ofProject("shop")).containsExactly(new NodeName("a"));
+		assertThat(this.homes.resources().nodesOfVolumes("shop")).containsExactly(new NodeName("a"));
+	}
+
+	@Test
+	void homeWhenAllNodesHaveReadTheLabelsAgainIsThatOfTheNewerContainers() {
+		this.containers.put("new", container("new", "a", "a"));
+		List.of("a", "b").forEach((host) -> this.containers.put("on-" + host, container("on-" + host, host, "c")));
+		IndexFixtures.put(this.resources, IndexFixtures.volume("shop_data", "b", "shop").withHome("c"));
+		assertHomeAfterTracking("a");
+	}
+
+	@Test
 	void homeWhenTheHeirIsGoneTooIsTheNextHeir() {
 		this.gone.add("a");
 		assertHomeAfterTracking("b");

@@ -109,6 +109,7 @@ class DeadHostLabTests extends LabTests {
 		start.join();
 		assertThat(answers).containsOnly(restored);
 		assertThat(MoveLab.containers("node3")).isEmpty();
+		assertThat(lab.compose("node3", ledger.folder(), "ps").output()).contains("ledger-db-1");
 		assertThat(ledger.deploy("--from-checkout", "--pull", "never")).contains("on node1");
 		assertThat(sql("ledger-db-1", "TABLE rows").lines()).containsExactly("1", "2", "3", "5");
 		assertThat(sh("ledger-web-1", "cat /d/rows")).isEqualTo("today");
