@@ -87,9 +87,9 @@ public final class HostRecovery {
 		boolean isGone = !this.client.objects().hosts().contains(this.host)
 				&& (loss.isKnown() || this.client.successors().containsKey(this.host));
 		if (!isGone && !isLost() && loss.parts().isEmpty()) {
-			throw new CommandException(ExitStatus.FAILED,
-					this.host + " is not lost, so there is nothing to recover. To empty it, run 'dockermod nodes drain "
-							+ this.host + " --move'");
+			throw new CommandException(ExitStatus.FAILED, this.host
+					+ " is not lost, so there is nothing to recover. If it has just died, repeat the command in ten seconds. To empty it, run 'dockermod nodes drain "
+					+ this.host + " --move'");
 		}
 		loss.checkRecoverable();
 		return loss;
@@ -293,6 +293,8 @@ public final class HostRecovery {
 				+ ", such as docker contexts and CI.");
 		this.output.say("- If " + this.host
 				+ " made backups, repeat 'dockermod backups setup', so that two servers make them again.");
+		this.output.say("- If " + this.host
+				+ " never returns, 'dockermod cluster remove ADDRESS' on your laptop removes its address from the other servers.");
 	}
 
 }

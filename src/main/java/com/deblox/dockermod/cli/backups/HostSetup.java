@@ -22,14 +22,18 @@ record HostSetup(Invocation parent) {
 		String time = given.variables().get(NightlySettings.TIME);
 		String hours = hourly ? "each hour, and " : "";
 		if (dryRun) {
-			say("This host would back up the cluster to " + given + " " + hours + "each night, with the settings in "
-					+ given.file() + ".");
+			say("This host would back up the cluster to " + given + " " + hours + "each night"
+					+ ((time != null) ? " at " + time : "") + ", with the settings in " + given.file() + ".");
 			return;
 		}
 		NightlySettings settings = create(given);
 		Repository repository = repository(settings);
 		repository.checkBelongsTo(cluster, repository.snapshots());
 		checkUnattended(settings);
+		settings.findFormer()
+			.ifPresent((former) -> this.parent.err()
+				.printNow("Warning: the backups in " + former + " stay there, but restores and recoveries now open "
+						+ settings + ": run 'dockermod backups run' now, and keep the old password."));
 		settings.write();
 		client.expect(true);
 		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
@@ -94,8 +98,8 @@ record HostSetup(Invocation parent) {
 		}
 		say("Created the repository " + settings
 				+ ". Keep its address and its password outside the cluster: nobody can restore without them.");
-		say(given.hasPassword() ? "Its password is the one that this host was given."
-				: "Password: " + settings.variables().get(NightlySettings.PASSWORD));
+		say(given.hasPassword() ? "Its password is the one that this host was given, now or in an earlier setup. "
+				+ settings.file() + " has it." : "Password: " + settings.variables().get(NightlySettings.PASSWORD));
 		return settings;
 	}
 

@@ -195,6 +195,12 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 			.filter((tag) -> !tag.isEmpty());
 	}
 
+	/** Finds the stored settings, if they name another repository. */
+	Optional<NightlySettings> findFormer() {
+		return Optional.of(new NightlySettings(this.folder, read(file())))
+			.filter((former) -> !List.of("", location()).contains(former.location()));
+	}
+
 	String location() {
 		return this.variables.getOrDefault(REPOSITORY, "");
 	}

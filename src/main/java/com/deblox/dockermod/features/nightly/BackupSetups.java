@@ -71,7 +71,7 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 						? fields.path("saved")
 							.propertyStream()
 							.collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asLong(0)))
-						: before.saved());
+						: storage.equals(before.storage()) ? before.saved() : Map.of());
 	}
 
 	@Override

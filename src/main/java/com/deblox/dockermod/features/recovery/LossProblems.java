@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports the data that is on a lost host, was lost with one, or has returned with it.
  */
-record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, LastBackups backups,
-		Clock clock) implements ProblemSource {
+record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, ContainerIndex containers,
+		LastBackups backups, Clock clock) implements ProblemSource {
 
 	private static final int MOST_NAMED = 10;
 
@@ -76,9 +77,34 @@ record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, L
 			return Stream.of(describe(Problem.Kind.DATA_SET_ASIDE, part, host,
 					host + " has yet to retire what was replaced. If this lasts, upgrade that node, or read its log"));
 		}
+		List<String> used = part.data()
+			.stream()
+			.filter((data) -> part.setAside().contains(data.source()) && this.parts.hasSuccessor(part, data)
+					&& isInUse(data.source(), host))
+			.map((data) -> host + "/" + data.source())
+			.toList();
+		if (!used.isEmpty()) {
+			return Stream
+				.of(describe(Problem.Kind.DATA_SET_ASIDE, part, host, "a running container still uses the volume "
+						+ String.join(", ", used)
+						+ ", and another host has a restored volume of that name: keep the one with the newer data, and remove the other"));
+		}
+		return describeSetAside(part, host);
+	}
+
+	private boolean isInUse(String volume, NodeName host) {
+		return this.containers.all()
+			.stream()
+			.anyMatch((one) -> one.node().equals(host) && one.isRunning() && one.files() != null
+					&& one.files().contains(volume));
+	}
+
+	private Stream<Problem> describeSetAside(LostPart part, NodeName host) {
 		List<String> places = part.setAside()
 			.stream()
-			.filter((source) -> source.startsWith("/") || this.resources.volume(source, host) != null)
+			.filter((source) -> source.startsWith("/") || (this.resources.volume(source, host) != null && part.data()
+				.stream()
+				.noneMatch((data) -> data.source().equals(source) && !this.parts.hasSuccessor(part, data))))
 			.map((source) -> source.startsWith("/") ? source + " on " + host : "the volume " + host + "/" + source)
 			.toList();
 		String end = part.setAside().stream().anyMatch((source) -> source.startsWith("/"))

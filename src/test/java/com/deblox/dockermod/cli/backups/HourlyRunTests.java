@@ -46,7 +46,8 @@ class HourlyRunTests {
 			.doesNotContain("shop");
 		assertThat(this.host.run(2, "backups setup fake:storage --time 24:00")).contains("as in 04:30");
 		assertThat(this.home.resolve("nightly.env")).content().contains("HOURLY='true'", "TIME='04:30'");
-		this.host.run(0, "backups setup " + this.home + " --hourly=false");
+		assertThat(this.host.run(0, "backups setup " + this.home + " --hourly=false"))
+			.contains("the backups in fake:storage stay there");
 		this.host.run(0, "backups disable");
 		assertThat(this.cluster.setups).endsWith("{\"hourly\":true,\"storage\":\"\"}",
 				"{\"hourly\":false,\"storage\":\"a\"}", "{\"disabled\":true}");

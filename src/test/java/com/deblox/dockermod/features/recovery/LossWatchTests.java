@@ -125,6 +125,21 @@ class LossWatchTests {
 	}
 
 	@Test
+	void restoredVolumeBesideOneThatIsStillInUseIsAProblemUntilEitherIsGone() {
+		this.scene.unregister();
+		this.scene.volume("a");
+		this.scene.bringBack();
+		this.scene.parts.observe(this.scene.part(),
+				this.scene.part().withSetAside(List.of("shop_data")).in(LostPart.State.RETURNED));
+		assertThat(this.scene.problems.problems()).singleElement()
+			.extracting(Problem::reason)
+			.asString()
+			.contains("still uses the volume c/shop_data");
+		this.scene.resources.removeVolume("shop_data", A);
+		assertThat(this.scene.problems.problems()).isEmpty();
+	}
+
+	@Test
 	void separateProjectOfTheSameNameNeitherMissesNorReplacesAnything() {
 		this.scene.replica("db-1", "b", "b");
 		assertThat(duplicates()).isEmpty();

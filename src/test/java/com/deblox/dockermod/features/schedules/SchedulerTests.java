@@ -261,7 +261,7 @@ class SchedulerTests {
 			RunRecord.Cause cause = call.getArgument(2);
 			return this.runs.add(new RunRecord(SHOP, "report", "run", this.runs.size(),
 					new RunRecord.Cause("schedule", cause.schedule(), cause.due() - 1, 0), 0, "home", "",
-					new RunRecord.Result(RunRecord.State.FAILED, this.clock.instant().toEpochMilli(), null,
+					new RunRecord.Result(RunRecord.State.FAILED, Instant.now(this.clock).toEpochMilli(), null,
 							"Docker is down"),
 					0));
 		}).given(this.oneOffs).start(any(), any(), any(), any());

@@ -51,6 +51,8 @@ class CreateLabTests extends LabTests {
 
 	@Test
 	void createWhenSingleUsesLeastLoadedNode() {
+		await(60).until(() -> node1.action("list-nodes").json().path("nodes").findValuesAsString("containers"),
+				(counts) -> counts.stream().allMatch("0"::equals));
 		for (int i = 0; i < 9; i++) {
 			node1.create();
 		}

@@ -81,7 +81,10 @@ public record RestoredLosses(LostParts parts) {
 		this.parts.restored(name, run.home(), true,
 				(data) -> isIn(data, written) || (own.contains(data) && isMounted(data, run)));
 		this.parts.missedBy(name, run.home())
-			.forEach((part) -> run.report().fail("The backup lacks data. " + LostParts.explain(part) + "."));
+			.forEach((part) -> run.report()
+				.fail("The backup lacks " + part.describeMissing() + ", which was lost with " + part.node()
+						+ ": restore another backup, or give that up with 'dockermod backups create --forget "
+						+ name.asArguments() + "'."));
 	}
 
 	private static boolean isMounted(LostPart.Data data, RestoreRun run) {
