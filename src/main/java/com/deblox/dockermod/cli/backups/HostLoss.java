@@ -102,6 +102,10 @@ public record HostLoss(String host, JsonNode json) {
 			return this.json.path("data").valueStream().toList();
 		}
 
+		List<String> sources() {
+			return data().stream().map((one) -> CliJson.text(one, "source")).toList();
+		}
+
 		List<String> services() {
 			return CliJson.texts(this.json, "services");
 		}

@@ -20,7 +20,6 @@ import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.projects.RestartCommand;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +121,15 @@ public final class HostRecovery {
 				+ (this.client.objects().ingressHosts().equals(List.of(this.host)) ? ", and serve the domains." : "."));
 		RecoveryTable table = new RecoveryTable();
 		seriesFor(table).preview(this.plan.backups());
+		List<String> living = this.client.objects().volumes();
+		this.plan.restores()
+			.forEach((backup, part) -> part.sources()
+				.stream()
+				.filter((name) -> living.contains(name) && new BackupContents(backup).volumes().contains(name))
+				.findFirst()
+				.ifPresent((name) -> note(table, backup.subject(), Result.WOULD_FAIL,
+						"A living host has a volume " + name + ": remove it if nobody needs it, or add "
+								+ RecoveryPlan.skipOption(backup.subject()))));
 		this.plan.starts().forEach((part) -> note(table, part.subject(), Result.PLANNED_START, ""));
 		return finish(table);
 	}
@@ -221,7 +229,7 @@ public final class HostRecovery {
 		if (contents.isToStart() && part.is("hasHome")) {
 			return this.client.fill(this.repository.open(backup));
 		}
-		List<String> lost = part.data().stream().map((data) -> CliJson.text(data, "source")).toList();
+		List<String> lost = part.sources();
 		Stream<String> living = this.client.objects()
 			.volumes()
 			.stream()

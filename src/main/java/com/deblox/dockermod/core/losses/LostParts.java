@@ -2,11 +2,14 @@ package com.deblox.dockermod.core.losses;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
@@ -19,6 +22,7 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceEntry;
@@ -36,6 +40,8 @@ public final class LostParts {
 	 * an absent node.
 	 */
 	private static final Duration KEPT = Duration.ofDays(90);
+
+	private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
 	private final DurableMap<LostPart> map;
 
@@ -139,13 +145,14 @@ public final class LostParts {
 	 * this service.
 	 */
 	public boolean hasSuccessor(LostPart part, LostPart.Container old) {
-		NodeName host = hostOf(part);
+		Set<NodeName> returning = returningWith(part);
 		return (part.name().isEmpty() ? this.containers.byName(old.name())
 				: this.containers.byProject(part.project().key()))
 			.stream()
-			.filter((other) -> other.projectName().equals(part.project()) && !other.node().equals(host)
-					&& !other.id().equals(old.id()) && !part.otherHomes().contains(other.home().value())
-					&& !other.state().equals("created") && !other.has(ReplicaTrait.ONE_OFF))
+			.filter((other) -> other.projectName().equals(part.project()) && !returning.contains(other.node())
+					&& !other.id().equals(old.id()) && !isFromBefore(part, other)
+					&& !part.otherHomes().contains(other.home().value()) && !other.state().equals("created")
+					&& !other.has(ReplicaTrait.ONE_OFF))
 			.anyMatch((other) -> {
 				String name = TemporaryName.lasting(other.name());
 				boolean isFurther = old.service().equals(other.labels().get(Labels.SERVICE))
@@ -156,10 +163,30 @@ public final class LostParts {
 
 	/** Whether another host has a volume of this name. */
 	public boolean hasSuccessor(LostPart part, LostPart.Data data) {
-		NodeName host = hostOf(part);
+		Set<NodeName> returning = returningWith(part);
 		return this.resources.nodes(ResourceEntry.Kind.VOLUME, data.source())
 			.stream()
-			.anyMatch((node) -> !node.equals(host) && !part.otherHomes().contains(node.value()));
+			.anyMatch((node) -> !returning.contains(node) && !part.otherHomes().contains(node.value()));
+	}
+
+	/**
+	 * Returns the host of a part, and the others that are just back with a part of its
+	 * project. Their old copies replace nothing.
+	 */
+	private Set<NodeName> returningWith(LostPart part) {
+		List<LostPart> parts = Stream
+			.concat(Stream.of(part), open().filter((other) -> other.project().equals(part.project())))
+			.toList();
+		return this.nodes.allKnown()
+			.stream()
+			.map(Node::name)
+			.filter((host) -> parts.stream().anyMatch((one) -> mayBeOn(host, one)))
+			.collect(Collectors.toSet());
+	}
+
+	/** A host without a record can bring an old copy back, too. */
+	private static boolean isFromBefore(LostPart part, ContainerEntry container) {
+		return Instant.ofEpochSecond(container.created()).plus(CLOCK_SKEW).toEpochMilli() < part.lost();
 	}
 
 	/** Whether the project no longer uses this data of the host. */

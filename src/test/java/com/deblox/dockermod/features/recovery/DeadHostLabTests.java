@@ -232,6 +232,24 @@ class DeadHostLabTests extends LabTests {
 		}
 	}
 
+	@Test
+	@Tag("release-outages")
+	void newerCopyRunsOnWhenBothOfItsHostsReturn() throws IOException {
+		DeployLab notes = deploy(node1, "notes", "node3",
+				"services: {db: {IDLE, volumes: ['data:/d']}}\nvolumes: {data: {}}");
+		run(0, "backups run");
+		lose("kill-host");
+		run(0, "nodes recover node3 --successor node2 --yes");
+		sh("notes-db-1", "echo newer >/d/rows");
+		lab.run("kill-host", "node2");
+		await(90).until(() -> node1.stateOf("node2").equals("lost"));
+		run(0, "nodes unregister node2");
+		repair();
+		assertThat(notes.deploy("--from-checkout", "--pull", "never")).contains("on node2");
+		assertThat(sh("notes-db-1", "cat /d/rows")).isEqualTo("newer");
+		assertThat(problems("data-.*")).contains("node3/notes_data").doesNotContain("node2/");
+	}
+
 	private void lose(String verb) {
 		breaks(verb, "node3");
 		await(90).until(() -> Stream.of(node1, node2).allMatch((node) -> node.stateOf("node3").equals("lost")));

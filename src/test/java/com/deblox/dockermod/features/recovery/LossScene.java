@@ -33,6 +33,7 @@ import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
@@ -79,7 +80,7 @@ final class LossScene {
 		given(this.nodes.up())
 			.will((call) -> this.known.values().stream().filter((one) -> !one.isLost()).map(Node::name).toList());
 		given(this.nodes.find(any())).will((call) -> this.known.get(call.<NodeName>getArgument(0)));
-		given(this.nodes.get("c")).will((call) -> this.known.get(C));
+		given(this.nodes.get(anyString())).will((call) -> this.known.get(new NodeName(call.getArgument(0))));
 		given(this.nodes.isLost(C)).will((call) -> Stream.ofNullable(this.known.get(C)).anyMatch(Node::isLost));
 		given(this.nodes.isForgotten(C)).will((call) -> !this.known.containsKey(C));
 		given(this.nodes.presentName(any(), anyLong())).will((call) -> call.getArgument(0));
@@ -107,16 +108,20 @@ final class LossScene {
 	}
 
 	void unregister() {
-		see("c", NodeState.LOST);
-		this.watch.recordIfLost("c");
-		forget();
+		unregister("c");
+	}
+
+	void unregister(String host) {
+		see(host, NodeState.LOST);
+		this.watch.recordIfLost(host);
+		forget(host);
 	}
 
 	/** Does what an older node does when it unregisters the host. */
-	void forget() {
-		this.known.remove(C);
-		List.of("web-2", "db-1").forEach((name) -> this.containers.remove(id(name, "c")));
-		this.resources.removeVolume("shop_data", C);
+	void forget(String host) {
+		this.known.remove(new NodeName(host));
+		List.of("web-2", "db-1").forEach((name) -> this.containers.remove(id(name, host)));
+		this.resources.removeVolume("shop_data", new NodeName(host));
 	}
 
 	void volume(String host) {

@@ -61,7 +61,7 @@ class LossWatchTests {
 			this.scene.resources.removeVolume("shop_data", LossScene.C);
 			this.scene.watch.run();
 		}
-		this.scene.forget();
+		this.scene.forget("c");
 		this.scene.watch.run();
 		assertThat(this.scene.part().missing()).containsExactly(new LostPart.Data("shop_data", List.of("db"), true));
 		assertThat(this.scene.problems.problems()).extracting(Problem::kind).containsExactly(Problem.Kind.DATA_LOST);
@@ -114,6 +114,22 @@ class LossWatchTests {
 		assertThatThrownBy(() -> this.scene.parts.checkRetired(SHOP)).hasMessageContaining("c has returned");
 		this.scene.unregister();
 		assertThat(this.scene.parts.missedBy(SHOP, A)).as("after a second loss").isEmpty();
+	}
+
+	@Test
+	void replacedCopyThatReturnsDoesNotReplaceItsOwnLostSuccessor() {
+		this.scene.unregister();
+		this.scene.containers.remove(LossScene.id("web-1", "a"));
+		this.scene.replica("db-1", "b", "b", "shop_data");
+		this.scene.volume("b");
+		this.scene.parts.restored(SHOP, new NodeName("b"), true, (data) -> true);
+		this.scene.unregister("b");
+		this.scene.bringBack();
+		this.scene.watch.run();
+		assertThat(this.scene.superseded()).contains("db-1");
+		assertThat(this.scene.index.isSuperseded(null, LossScene.id("db-1", "b"))).isFalse();
+		assertThat(this.scene.parts.missedBy(SHOP, A)).singleElement()
+			.matches((part) -> !this.scene.parts.isReplaced(part, part.data().getFirst()));
 	}
 
 	@Test
