@@ -64,7 +64,11 @@ final class BackupGrowthMeasurement {
 	/** Returns the bytes of the repository afterwards. */
 	private static double night(BenchLab lab) throws IOException {
 		lab.shell("set -o pipefail; script/dockermod backup bench-night --stop | " + RESTIC + " backup --stdin");
-		try (Stream<Path> files = Files.walk(Path.of(REPOSITORY))) {
+		return sizeOf(Path.of(REPOSITORY));
+	}
+
+	static double sizeOf(Path repository) throws IOException {
+		try (Stream<Path> files = Files.walk(repository)) {
 			return files.filter(Files::isRegularFile).mapToDouble((file) -> (double) file.toFile().length()).sum();
 		}
 	}

@@ -42,8 +42,8 @@ final class Bench {
 			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
 			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), DeployWaitMeasurements.chain(),
 			DeployWaitMeasurements.downtime(), IngressMeasurement.create(), BuildMeasurement.create(),
-			BackupMeasurement.create(), BackupGrowthMeasurement.create(), FailoverMeasurement.create(),
-			DeployImageMeasurement.create("classic", "plain"),
+			BackupMeasurement.create(), BackupGrowthMeasurement.create(), BackupHoursMeasurement.create(),
+			FailoverMeasurement.create(), DeployImageMeasurement.create("classic", "plain"),
 			DeployImageMeasurement.create("containerd", "containerd-store"));
 
 	private Bench() {
