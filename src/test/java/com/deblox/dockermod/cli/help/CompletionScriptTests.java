@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import com.deblox.dockermod.Slow;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Tests for {@link CompletionScript}, in bash.
@@ -52,6 +54,7 @@ class CompletionScriptTests {
 	@Slow
 	@Test
 	void completesNamesFromNode() throws Exception {
+		assumeCurl();
 		assertThat(complete("drain --stop -t 5 ")).containsExactly("node1", "node2");
 		assertThat(complete("move ")).containsExactly("shop", "web", "node1", "node2");
 		assertThat(complete("backup shop --from ")).containsExactly("node1", "node2");
@@ -64,6 +67,7 @@ class CompletionScriptTests {
 
 	@Test
 	void asksSameNodeWithSameTokenAsCommand() throws Exception {
+		assumeCurl();
 		Path token = Files.writeString(this.folder.resolve("token"), "# a comment\nsecret\n");
 		assertThat(bash("export DOCKERMOD_NODE=http://127.0.0.1:1 DOCKERMOD_TOKEN=other",
 				"--node " + this.node.url() + " --token-file " + token + " drain "))
@@ -95,6 +99,10 @@ class CompletionScriptTests {
 		String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		assertThat(bash.waitFor()).isZero();
 		return output.lines().filter((line) -> !line.isEmpty()).toList();
+	}
+
+	private static void assumeCurl() {
+		assumeTrue(CliEnvironment.ofProcess().program("curl") != null, "The completion needs curl");
 	}
 
 }
