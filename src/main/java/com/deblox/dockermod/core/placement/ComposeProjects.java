@@ -110,7 +110,7 @@ final class ComposeProjects {
 	}
 
 	/**
-	 * Clients of this node mean its own copy for as long as other hosts have tpresent.
+	 * Clients of this node mean its own copy for as long as other hosts have theirs.
 	 */
 	private Set<NodeName> homes(String project, @Nullable NodeName asked) {
 		Set<NodeName> homes = homes(project);

@@ -23,7 +23,7 @@ public final class ProjectOfCutHost implements OutageCheck {
 	private final Path project;
 
 	public ProjectOfCutHost(Path folder) throws IOException {
-		this.project = MoveLab.project(folder, "shop",
+		this.project = MoveLab.project(folder, "island",
 				"""
 						services:
 						  cache: {image: busybox, command: sleep 3600, stop_signal: SIGKILL}
@@ -45,7 +45,7 @@ public final class ProjectOfCutHost implements OutageCheck {
 		Docker refused = lab.compose("node1", this.project, "up", "-d");
 		assertThat(refused.exit()).as(refused.output()).isNotZero();
 		assertThat(refused.output()).contains("node3, lost since");
-		Docker volume = lab.docker("node1", "volume", "create", "shop_data");
+		Docker volume = lab.docker("node1", "volume", "create", "island_data");
 		assertThat(volume.exit()).isNotZero();
 		assertThat(volume.output()).contains("node3, lost since").contains("unregister the node to free the name");
 		assertThat(lab.docker("node1", "run", "-d", "--stop-signal", "SIGKILL", "busybox", "sleep", "3600").exit())
@@ -55,7 +55,7 @@ public final class ProjectOfCutHost implements OutageCheck {
 
 	@Override
 	public void after() {
-		assertThat(lab.engine("node1").get("/volumes/shop_data").status()).isEqualTo(404);
+		assertThat(lab.engine("node1").get("/volumes/island_data").status()).isEqualTo(404);
 		done(lab.compose("node1", this.project, "down", "-t", "0"));
 		done(lab.compose("node1", this.project, "up", "-d"));
 		assertThat(done(lab.compose("node2", this.project, "exec", "-T", "web", "cat", "/data/file"))).contains("kept");
