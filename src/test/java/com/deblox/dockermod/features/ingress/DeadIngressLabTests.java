@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.lab.LabLosses;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,8 @@ class DeadIngressLabTests extends AbstractIngressLabTests {
 			visitor.await(node2, this.shop, "/", "page of backup");
 			assertThat(visitor.failuresDuring(this.shop, List.of(node2), () -> {
 				lab.run("heal", "node3");
-				repair();
+				awaitWhole();
+				LabLosses.awaitReturns();
 			})).isEmpty();
 			assertThat(MoveLab.containers("node3")).doesNotContain("site-web-1");
 		}

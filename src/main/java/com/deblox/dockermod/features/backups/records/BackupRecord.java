@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.backups.records;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -116,6 +117,7 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 
 		public Setup {
 			error = shortened(error);
+			saved = Objects.requireNonNullElse(saved, Map.of());
 		}
 
 	}
