@@ -100,7 +100,9 @@ close_firewall() {
 
 # Alone, the server must not write to the repository of the cluster.
 leave_cluster() {
-  ! systemctl --quiet is-enabled dockermod-nightly.timer || systemctl disable --now dockermod-nightly.timer || return
+  for timer in dockermod-nightly.timer dockermod-hourly.timer; do
+    ! systemctl --quiet is-enabled "$timer" || systemctl disable --now "$timer" || return
+  done
   dockermod cluster leave
 }
 
