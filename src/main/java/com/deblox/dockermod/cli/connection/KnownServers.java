@@ -90,7 +90,7 @@ public record KnownServers(String cluster, List<String> authorities, List<NodeAd
 	public List<String> tryEach(CliEnvironment environment) {
 		List<String> failures = new ArrayList<>();
 		for (NodeAddress server : this.servers) {
-			try (NodeClient node = new NodeClient(server, server.dialer(environment, null, null), null)) {
+			try (NodeClient node = new ServerCommand(server, environment).connect()) {
 				if (!isCluster(node.identify(NodeClient.TIMEOUT))) {
 					failures.add(server + " does not answer for this cluster: run 'dockermod doctor' there");
 				}

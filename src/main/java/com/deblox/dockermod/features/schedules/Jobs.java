@@ -57,10 +57,7 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 	}
 
 	private Stream<ContainerEntry> replicasOf(Job job) {
-		return this.catalog.indexed(job.project())
-			.stream()
-			.filter((entry) -> Stream.ofNullable(ReplicaTrait.of(entry))
-				.noneMatch((traits) -> traits.contains(ReplicaTrait.ONE_OFF)));
+		return this.catalog.indexed(job.project()).stream().filter((entry) -> !entry.has(ReplicaTrait.ONE_OFF));
 	}
 
 	/**
