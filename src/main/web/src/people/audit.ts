@@ -37,6 +37,7 @@ const NAMED: Record<string, string> = {
   'POST /cluster/projects/{name}/snapshots': 'project upload',
   'POST /cluster/projects/{name}/blobs': 'project upload',
   'POST /cluster/domains/{name}/renew': 'domains renew',
+  'POST /cluster/domains/authority/replace': 'certificates replace-keys',
   'POST /cluster/me/renew': 'token renew',
   'POST /cluster/certificates': 'certificate issue',
   'DELETE /cluster/backups/copy': 'backup remove-copy',

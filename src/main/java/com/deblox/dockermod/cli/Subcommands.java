@@ -112,6 +112,7 @@ final class Subcommands {
 			Subcommand.renamed("certificates remove", "ingress remove-certificate", RemoveCertificateCommand::new,
 					Trait.CHANGE),
 			Subcommand.renamed("certificates renew", "domains renew", CertificatesCommand.Renew::new, Trait.CHANGE),
+			Subcommand.member("certificates replace-keys", CertificatesCommand.ReplaceKeys::new, Trait.CHANGE),
 			Subcommand.renamed("certificates domains-ca", "domains authority", CertificatesCommand.Authority::new),
 			Subcommand.renamed("certificates cluster-ca", "authority", CertificateAuthorityCommand::new),
 			Subcommand.of("ingress", "Choose the hosts that serve the domains", IngressCommand::new, Trait.LS),

@@ -96,6 +96,7 @@ class DryRunTests {
 			domains grant b.test bob             | 0 | would be granted to bob, in place of @dev.
 			domains grant a.test nobody          | 0 | does not show nobody
 			ingress remove node1                 | 1 | There is no ingress host node1
+			certificates replace-keys            | 0 | would replace the key of the domains' CA
 			token rm ann                         | 0 | ann:1 would be revoked.
 			token revoke ann:7                   | 1 | No such token
 			share --revoke ann:2                 | 0 | ann:2 would be revoked.

@@ -36,6 +36,7 @@ class SubcommandsTests {
 			certificates domains-ca:
 			certificates remove: change unless --dry-run
 			certificates renew: change unless --dry-run
+			certificates replace-keys: change unless --dry-run
 			certificates: ls
 			cluster address: host-only, change unless --dry-run
 			cluster create: host-only, change unless --dry-run

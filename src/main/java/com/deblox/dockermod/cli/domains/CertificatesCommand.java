@@ -11,6 +11,7 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -121,6 +122,37 @@ public final class CertificatesCommand implements Runnable {
 						+ (hasOwn
 								? ". Visitors get the added certificate until 'dockermod certificates remove' removes it."
 								: ". 'dockermod domains' shows the result."));
+		}
+
+	}
+
+	/** {@code dockermod certificates replace-keys}. */
+	@Command(
+			description = "Replaces the key of the CA for private names, which is also the key of the account at Let's Encrypt. The nodes then get a new certificate for each domain, except those with an added one. Clients of private names must trust the new CA.")
+	public static final class ReplaceKeys implements Callable<Integer> {
+
+		private final Invocation parent;
+
+		@Option(names = "--dry-run", description = DryRun.HELP)
+		private boolean dryRun;
+
+		public ReplaceKeys(Invocation parent) {
+			this.parent = parent;
+		}
+
+		@Override
+		public Integer call() {
+			if (this.dryRun) {
+				return new IngressCommand(this.parent)
+					.preview("replace the key of the domains' CA, and ask for new certificates");
+			}
+			this.parent.node()
+				.exchangeIfKnown("POST", DockerPath.of("cluster", "domains", "authority", "replace"), null,
+						NodeClient.TIMEOUT, "cannot replace the keys of the domains: upgrade it first");
+			this.parent.out()
+				.printNow("The domains' CA has a new key, and the cluster asks for new certificates. "
+						+ "Let the clients of private names trust 'dockermod certificates domains-ca' in place of the old CA.");
+			return ExitStatus.SUCCESS;
 		}
 
 	}

@@ -88,6 +88,13 @@ class DomainsController {
 		return (account == null) ? Map.of() : Map.of("certificate", Pem.of(List.of(account.authority().certificate())));
 	}
 
+	@PostMapping("/cluster/domains/authority/replace")
+	Map<String, String> replaceKeys(HttpServletRequest request) {
+		this.rights.checkAdministration(ObservedRequests.context(request), "replace the keys of the domains");
+		this.store.replaceKeys();
+		return authority();
+	}
+
 	@PutMapping("/cluster/domains/{name}/grant")
 	Domains grant(@PathVariable String name, @RequestParam String owner, HttpServletRequest request) {
 		this.rights.checkAdministration(ObservedRequests.context(request), "grant domains");

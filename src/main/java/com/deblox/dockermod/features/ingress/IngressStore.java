@@ -102,6 +102,19 @@ final class IngressStore {
 		hosts.forEach((host) -> putOnDisk(HOST + host, host.value()));
 	}
 
+	/**
+	 * Gives the account, and so the CA of private names, a new key. Whoever has read the
+	 * old key has also read those of the issued certificates, so each needs a successor.
+	 */
+	synchronized void replaceKeys() {
+		Account before = account();
+		Account next = Account.create();
+		putOnDisk(ACCOUNT, new Account((before != null) ? before.email() : "", next.publicKey(), next.privateKey()));
+		all(ISSUED, (entry) -> (entry.certificate() != null) ? entry.key().substring(ISSUED.length()) : null)
+			.filter((domain) -> attempt(domain) == null)
+			.forEach((domain) -> putOnDisk(ATTEMPT + domain, new Attempt(0, 0, null, null)));
+	}
+
 	void removeHost(NodeName host) {
 		putOnDisk(HOST + host, null);
 	}

@@ -82,7 +82,7 @@ final class Renewals {
 		return attempt != null && Boolean.TRUE.equals(attempt.successor());
 	}
 
-	/** Both sides of a split can have created an account. */
+	/** Both sides of a split can have created an account, or replaced its key. */
 	private boolean isOfOtherAuthority(SiteCertificate certificate, Account account) {
 		return certificate.source().equals(SiteCertificate.CLUSTER)
 				&& !authorityOf(account).hasSigned(Pem.certificates(certificate.chain()).getFirst());

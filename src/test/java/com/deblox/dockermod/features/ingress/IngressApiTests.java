@@ -57,6 +57,13 @@ class IngressApiTests extends ServedApi {
 	}
 
 	@Test
+	void replaceKeysAnswersWithTheNewAuthority() {
+		String first = send("POST", "/cluster/domains/authority/replace").body();
+		assertThat(first).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE");
+		assertThat(send("POST", "/cluster/domains/authority/replace").body()).isNotEqualTo(first);
+	}
+
+	@Test
 	void grantWhenNameOrOwnerIsWrongIsRefused() {
 		assertThat(send("PUT", "/cluster/domains/*/grant?owner=ada").body()).contains("is no domain");
 		assertThat(send("PUT", "/cluster/domains/shop.test/grant?owner=").statusCode()).isEqualTo(400);

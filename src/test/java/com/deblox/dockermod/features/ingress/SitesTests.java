@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -98,6 +99,23 @@ class SitesTests extends ServedApi {
 		assertThat(ordersAfter(Duration.ofMinutes(5))).isEqualTo(3);
 		assertThat(this.store.certificate(SHOP)).isNotEqualTo(first);
 		assertThat(problems()).isEmpty();
+	}
+
+	@Test
+	void replaceKeysKeepsTheContactAndRenewsEachCertificateOnce() throws InterruptedException {
+		publish(replica("", "shop", SHOP, 1), replica("", "wiki", "wiki.internal", 1));
+		this.store.addHosts(List.of(), "ops@example.test");
+		assertThat(ordersAfter(Duration.ZERO)).isOne();
+		IngressEntry.Account before = Objects.requireNonNull(this.store.account());
+		List<SiteCertificate> old = this.store.certificatesFor(Stream.of());
+		this.store.replaceKeys();
+		assertThat(this.store.certificatesFor(Stream.of())).isEqualTo(old);
+		assertThat(ordersAfter(Duration.ZERO)).isEqualTo(2);
+		assertThat(ordersAfter(Duration.ofHours(1))).isEqualTo(2);
+		assertThat(this.store.certificatesFor(Stream.of())).hasSize(2).doesNotContainAnyElementsOf(old);
+		IngressEntry.Account after = Objects.requireNonNull(this.store.account());
+		assertThat(after.email()).isEqualTo("ops@example.test");
+		assertThat(after.privateKey()).isNotEqualTo(before.privateKey());
 	}
 
 	@Test
