@@ -7,7 +7,7 @@
 #   then       a command of compose that follows the start
 #   inspect    a setting of app that no program can see, so it is read from the daemon
 #   excludes   rows that Docker or compose refuse together with this one
-#   local      the row ties a container to its host, so a node may refuse the reschedule policy
+#   local      the row ties a container to its host, so a node may refuse the failover policy
 #   differs    a difference by design: its steps, a pattern for its lines, and the page and the words that announce it
 #   why-not    the reason why the attribute has no row
 #

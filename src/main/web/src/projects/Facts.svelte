@@ -27,7 +27,7 @@
       {:else if !project.owner}
         <p class="soft">The cluster knows of no complete backup.</p>
       {/if}
-      {#if restore?.failed}<Warning tone="bad" text="The last try of a restore failed {ago(Date.parse(restore.failed), clock.now)}.">{restore.error}</Warning>{/if}
+      {#if restore?.failed}<Warning tone="bad" text="The last trial of a backup failed {ago(Date.parse(restore.failed), clock.now)}.">{restore.error}</Warning>{/if}
       {#if restore?.worked}<p>A restore last worked {ago(Date.parse(restore.worked), clock.now)} <span class="soft">· {exact(restore.worked)}</span></p>{/if}
       {#if restore?.untried}<p class="soft">{restore.untried}</p>{/if}
       {#if node.may('administer')}

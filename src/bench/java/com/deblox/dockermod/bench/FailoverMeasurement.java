@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Fails a host that has a web server for each reschedule policy, and waits until both
+ * Fails a host that has a web server for each failover policy, and waits until both
  * answer at their published ports on other hosts. The time includes the start of
  * {@code script/cluster}.
  */
@@ -98,7 +98,7 @@ final class FailoverMeasurement {
 		}
 	}
 
-	/** Returns a result for each reschedule policy. */
+	/** Returns a result for each failover policy. */
 	private List<Result> round(Fault fault, BenchHost host) throws IOException {
 		try (Parallel threads = new Parallel(PROMISES.size() + 1)) {
 			start(SIMPLE, host);
@@ -219,7 +219,7 @@ final class FailoverMeasurement {
 	}
 
 	/**
-	 * A reschedule policy under test.
+	 * A failover policy under test.
 	 *
 	 * @param name its name in the figures
 	 * @param policy the policy's value

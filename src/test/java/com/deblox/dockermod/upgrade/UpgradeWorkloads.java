@@ -196,7 +196,7 @@ final class UpgradeWorkloads {
 
 	}
 
-	/** Containers of both reschedule policies stay on their host until it is lost. */
+	/** Containers of both failover policies stay on their host until it is lost. */
 	static final class Failover implements UpgradeFeature {
 
 		/** Constraints leave the containers no other host to fail over to. */

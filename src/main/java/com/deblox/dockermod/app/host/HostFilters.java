@@ -79,7 +79,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param limits holds users to the limits of the owner
  * @param homes corrects the labels that an update takes over from a cloned or renamed
  * host
- * @param failoverFilter upholds the reschedule policies of containers that fail over
+ * @param failoverFilter upholds the failover policies of containers that fail over
  * @param fileSupply writes the files of a compose project that a new container mounts
  * @param records records the request for each new container
  * @param earlyChecks lets Docker check the health of a deployed container from its start

@@ -48,7 +48,7 @@ final class LegacyCommandLine implements EnvironmentPostProcessor, Ordered {
 
 	private static final Set<String> FLAGS = Set.of("-cluster", "-ha", "-worker");
 
-	private static final String FAILOVER = "a container fails over if it has a reschedule policy, "
+	private static final String FAILOVER = "a container fails over if it has a failover policy, "
 			+ "such as --label dockermod.failover=on-node-failure";
 
 	/** Options of Vert.x 2 that are ignored, each with the reason. */

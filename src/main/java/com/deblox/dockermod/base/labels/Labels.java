@@ -136,7 +136,7 @@ public final class Labels {
 	/** Marks the containers and volumes of the copy that a restore has started. */
 	public static final String COPY = "dockermod.backup.copy";
 
-	/** With the value {@code false}, the nightly try of a backup leaves a service out. */
+	/** With the value {@code false}, the trial of a backup leaves a service out. */
 	public static final String TRY = "dockermod.backup.try";
 
 	/** The journal of a move from this host, as JSON. */

@@ -150,7 +150,7 @@ public enum ReschedulePolicy {
 			.filter((policy) -> asked.equals(List.of(policy.value)))
 			.findFirst()
 			.orElseThrow(() -> new EngineException(ErrorCode.BAD_REQUEST, null,
-					"The reschedule policy \"" + shown.substring(0, Math.min(shown.length(), 100))
+					"The failover policy \"" + shown.substring(0, Math.min(shown.length(), 100))
 							+ "\" is unknown. Name one policy, as in the label " + Labels.FAILOVER_POLICY + ": "
 							+ AVAILABLE.value + " (rather two copies than none), " + EXCLUSIVE.value
 							+ " (never two copies) or " + OFF));

@@ -36,7 +36,7 @@ final class BackupTries {
 
 	/** Ends with a table, and returns whether nothing has failed. */
 	boolean run(List<StoredBackup> backups) {
-		Table table = new Table("KIND", "NAME", "TRY");
+		Table table = new Table("KIND", "NAME", "TRIAL");
 		for (StoredBackup backup : backups) {
 			BackupSubject subject = backup.subject();
 			this.lease.confirm();

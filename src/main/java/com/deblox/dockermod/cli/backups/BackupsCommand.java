@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -26,7 +27,7 @@ import picocli.CommandLine.ScopeType;
 @Command(name = "backups", synopsisSubcommandLabel = "[COMMAND]",
 		description = "Creates and restores backups, and saves all projects and the cluster in a restic repository each night. Without a command, it lists the backups there.",
 		exitCodeList = { "0:success", "1:the command failed, and nothing was saved", "2:wrong usage",
-				"3:no node answered", "4:some backups or tries have failed" },
+				"3:no node answered", "4:some backups or trials have failed" },
 		footer = { "",
 				"Over ssh, a server runs the commands that open the repository. On a machine without a setup, RESTIC_REPOSITORY and RESTIC_PASSWORD name the repository. 'dockermod backups restore NAME --at TIME' restores one backup, and 'dockermod cluster restore' all of them." })
 public final class BackupsCommand implements Callable<Integer> {
@@ -34,6 +35,9 @@ public final class BackupsCommand implements Callable<Integer> {
 	public static final String REPOSITORY_HELP = "A repository of restic, such as sftp:backup@storage:/srv/restic or s3:s3.amazonaws.com/bucket";
 
 	public static final String PASSWORD_HELP = "The file with the password of the repository (default: RESTIC_PASSWORD, else the one that this host has)";
+
+	private static final List<String> COLUMNS = List.of("Kind", "Name", "Node", "Time", "Result", "Trial", "Size", "ID",
+			"Run");
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -52,17 +56,20 @@ public final class BackupsCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Listing listing = this.output.listing(false, "ID",
-				List.of("Kind", "Name", "Node", "Time", "Result", "Try", "Size", "ID", "Run"));
+		// released templates call the trial Try
+		Listing listing = this.output.listing(false, "ID", Stream.concat(COLUMNS.stream(), Stream.of("Try")).toList());
 		repository(settings()).backups()
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
 			.forEach((one) -> listing.row(one.subject().kind(), one.subject().fullName(),
-					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"),
-					one.tried().isEmpty() ? Listing.NONE : one.tried(), TextFormat.memory(one.size()), one.shortId(),
-					one.isHourly() ? "hourly" : "nightly"));
-		listing.print(this.parent.out());
+					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"), trialOf(one),
+					TextFormat.memory(one.size()), one.shortId(), one.isHourly() ? "hourly" : "nightly", trialOf(one)));
+		listing.print(COLUMNS, this.parent.out());
 		return ExitStatus.SUCCESS;
+	}
+
+	private static String trialOf(StoredBackup backup) {
+		return backup.tried().isEmpty() ? Listing.NONE : backup.tried();
 	}
 
 	private BackupServers servers() {
@@ -180,7 +187,7 @@ public final class BackupsCommand implements Callable<Integer> {
 	static final class NightlyOptions {
 
 		@Option(names = "--try",
-				description = "Start each project's backup as an isolated copy, and remove that copy again")
+				description = "Give each project's backup a trial: start it as an isolated copy, and remove that copy again")
 		private @Nullable Boolean tries;
 
 		@Option(names = "--live",

@@ -136,7 +136,7 @@ final class NightlyRun implements BackupSeries.Destination {
 
 	private int save() {
 		this.cluster = this.client.expect(true);
-		step("The copy of an earlier try is not removed", this.client::removeCopies);
+		step("The copy of an earlier trial is not removed", this.client::removeCopies);
 		BackupSeries.Result series = saveArchives();
 		List<BackupSubject> awaited = this.client.awaited();
 		awaited.forEach((one) -> fail(

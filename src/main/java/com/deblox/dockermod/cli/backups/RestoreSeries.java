@@ -146,7 +146,7 @@ record RestoreSeries(NightlyClient client, NightlyLease lease, BackupOutput outp
 	private static String adviceFor(StoredBackup backup) {
 		return "\nTo restore it with other options, run '" + commandFor(backup)
 				+ (backup.starts() ? " --start'" : " --folders'") + (backup.tried().equals(StoredBackup.FAILED)
-						? ". Its try had failed, too: 'dockermod backups' lists the ids of those that worked" : "");
+						? ". Its trial had failed, too: 'dockermod backups' lists the ids of those that worked" : "");
 	}
 
 	static String commandFor(StoredBackup backup) {

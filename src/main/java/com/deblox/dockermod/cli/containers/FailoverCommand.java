@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
@@ -35,9 +36,11 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 @Command(name = "failover", aliases = "restarts",
 		description = "Lists the containers that fail over to another host when their host is lost. "
 				+ "With a name, it also shows the last moves of that container.",
-		footer = { "", "The column PROMISE shows the reschedule policy. If a container should run and does not, "
+		footer = { "", "The column POLICY shows the failover policy. If a container should run and does not, "
 				+ "STATE has the reason. Only administrators may use --force and --forget." })
 public final class FailoverCommand implements Callable<Integer> {
+
+	private static final List<String> COLUMNS = List.of("Name", "Node", "Policy", "State", "Witnesses", "Moved");
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -156,7 +159,7 @@ public final class FailoverCommand implements Callable<Integer> {
 			.forEach(containers::add);
 		if (this.name != null && containers.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED,
-					"No container " + this.name + " has a reschedule policy: 'dockermod failover' lists the names. "
+					"No container " + this.name + " has a failover policy: 'dockermod failover' lists the names. "
 							+ "'dockermod problems' shows the containers that restart again and again");
 		}
 		return response;
@@ -166,8 +169,9 @@ public final class FailoverCommand implements Callable<Integer> {
 		if (this.name != null && new ProjectNames(this.parent).meansList(this.name)) {
 			this.name = null;
 		}
+		// released templates call the policy Promise
 		Listing listing = this.output.listing(this.json, "Name",
-				List.of("Name", "Node", "Promise", "State", "Witnesses", "Moved"));
+				Stream.concat(COLUMNS.stream(), Stream.of("Promise")).toList());
 		JsonNode response = find();
 		JsonNode containers = response.path("containers");
 		if (this.json) {
@@ -176,7 +180,7 @@ public final class FailoverCommand implements Callable<Integer> {
 		}
 		print(containers, listing);
 		if (this.name != null && !this.output.isSet()) {
-			containers.forEach((container) -> printHistory(container.path("moves")));
+			containers.forEach((container) -> printMoves(container.path("moves")));
 		}
 	}
 
@@ -188,12 +192,13 @@ public final class FailoverCommand implements Callable<Integer> {
 			listing.row(text(container, "name"), text(container, "dockerInstance"), text(container, "policy"),
 					container.has("waiting") ? "waits: " + text(container, "waiting")
 							: container.path("state").asString("-"),
-					witnesses.isEmpty() ? "-" : String.join(",", witnesses), moved(moves.path(moves.size() - 1), now));
+					witnesses.isEmpty() ? "-" : String.join(",", witnesses), moved(moves.path(moves.size() - 1), now),
+					text(container, "policy"));
 		}
-		listing.print(this.parent.out());
+		listing.print(COLUMNS, this.parent.out());
 	}
 
-	private void printHistory(JsonNode moves) {
+	private void printMoves(JsonNode moves) {
 		if (!moves.isEmpty()) {
 			Table table = new Table("TIME", "FROM", "TO", "REASON");
 			moves.forEach((move) -> table.row(text(move, "time").replaceFirst("\\.\\d+", ""), text(move, "from"),

@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 		footer = { "",
 				"The nodes answer from their shared list of containers, so the command is fast with thousands of "
 						+ "them. STATE includes the result of the health check, or the exit code. If a container with "
-						+ "a reschedule policy came from another host, the column MOVED names that host, the time and "
+						+ "a failover policy came from another host, the column MOVED names that host, the time and "
 						+ "the reason.",
 				"",
 				"Only the daemons know the ports. The column PORTS is there if at most 200 of the listed containers "

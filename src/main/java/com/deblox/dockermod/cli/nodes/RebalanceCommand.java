@@ -20,11 +20,11 @@ import tools.jackson.databind.JsonNode;
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
- * {@code dockermod nodes rebalance}: spreads the containers with a reschedule policy
- * evenly over the nodes.
+ * {@code dockermod nodes rebalance}: spreads the containers with a failover policy evenly
+ * over the nodes.
  */
 @Command(name = "rebalance",
-		description = "Spreads the running containers with a reschedule policy evenly over the nodes that take new "
+		description = "Spreads the running containers with a failover policy evenly over the nodes that take new "
 				+ "containers. Each one that moves stops, and then starts on its new node. Other containers stay.",
 		exitCodeList = { "0:success", "1:the node refused the command, or a move failed", "2:wrong usage",
 				"3:no node answered, or its response broke off" },
@@ -34,7 +34,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 				"- It always takes the move that evens the spread most. Among equal moves, it takes one "
 						+ "that separates the replicas of a service.",
 				"- The containers of one project on one host move together, and so do containers that share "
-						+ "a bridge network. They stay if one of them has no reschedule policy.",
+						+ "a bridge network. They stay if one of them has no failover policy.",
 				"- No move breaks a constraint or an affinity, or goes to a host whose port is taken or "
 						+ "that lacks a guard which the container needs.",
 				"", "If the spread stays uneven, the command names the containers that no other node can take. "

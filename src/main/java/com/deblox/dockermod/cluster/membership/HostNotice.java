@@ -38,7 +38,7 @@ public record HostNotice(Kind kind, NodeName node, UUID member, String address, 
 		/** The disk of the host was rolled back to an earlier state. */
 		ROLLED_BACK,
 
-		/** A container with a reschedule policy is gone, and nobody knows why. */
+		/** A container with a failover policy is gone, and nobody knows why. */
 		CONTAINER_LOST,
 
 		/** The node has another address than at its last start. */

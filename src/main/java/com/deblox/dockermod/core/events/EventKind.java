@@ -23,8 +23,8 @@ public enum EventKind {
 	CONTAINER_HEALTH,
 
 	/**
-	 * A container with a reschedule policy has arrived from another host. Each node
-	 * detects this itself, so no node sends it.
+	 * A container with a failover policy has arrived from another host. Each node detects
+	 * this itself, so no node sends it.
 	 */
 	CONTAINER_RESCHEDULED,
 

@@ -70,7 +70,7 @@ final class SnapshotCheck {
 			this.notices.set(Kind.ROLLED_BACK,
 					this.self + " is back in an earlier state, as after a return to a snapshot, and lacks "
 							+ HostNotices.list(lost),
-					"deploy them again, unless they have a reschedule policy, and check the data of its volumes");
+					"deploy them again, unless they have a failover policy, and check the data of its volumes");
 		}
 		this.newest = Math.max(this.newest, 0);
 		storeSoon();

@@ -100,7 +100,7 @@ record ClusterFailovers(Rescheduler rescheduler, Nodes nodes, FanOut fanOut, Rol
 		}
 		throw found.isEmpty()
 				? new EngineException(ErrorCode.NOT_FOUND, null,
-						"No container with a reschedule policy has this name: 'dockermod failover' lists them")
+						"No container with a failover policy has this name: 'dockermod failover' lists them")
 				: new EngineException(ErrorCode.CONFLICT, null,
 						"Several hosts have a container of this name: write NODE/NAME");
 	}

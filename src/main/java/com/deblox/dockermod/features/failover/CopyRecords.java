@@ -202,7 +202,7 @@ final class CopyRecords {
 				: size((copy) -> !copy.isEnded() || !copy.owner().isEmpty()) > MOST_BYTES * 2 / 3;
 		if (isFull || (!owner.isEmpty() && size((copy) -> owner.equals(copy.owner())) > MOST_BYTES_OF_USER)) {
 			throw new EngineException(ErrorCode.TOO_LARGE, null,
-					"The cluster has no room for the specs of more containers with a reschedule policy"
+					"The cluster has no room for the specs of more containers with a failover policy"
 							+ (isFull ? "" : " of " + owner) + ": remove those that nobody needs"
 							+ ((!owner.isEmpty() && hasManyEnded(owner)) ? ", and wait an hour" : ""));
 		}

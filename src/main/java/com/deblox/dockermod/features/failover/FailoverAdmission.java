@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks and labels a new container that has a reschedule policy.
+ * Checks and labels a new container that has a failover policy.
  *
  * @param placement knows the folders and volumes that hosts share
  */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Reports containers that wait for their failover, and witnesses that are lost or
  * unknown.
  *
- * @param containers lists the containers with a reschedule policy
+ * @param containers lists the containers with a failover policy
  */
 public record FailoverCheck(Supplier<List<FailoverStatus>> containers,
 		Function<NodeName, @Nullable Node> nodes) implements Check {

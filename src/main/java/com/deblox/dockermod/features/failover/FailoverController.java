@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * Lists the containers with a reschedule policy, and forces or gives up a failover.
+ * Lists the containers with a failover policy, and forces or gives up a failover.
  */
 @ApiController
 class FailoverController {
@@ -70,7 +70,7 @@ class FailoverController {
 				status.relocations().stream().map(FailoverJson::describe).toList());
 	}
 
-	/** A container with a reschedule policy, as clients see it. */
+	/** A container with a failover policy, as clients see it. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Row(@Nullable String containerId, String dockerInstance, String name, String image, @Nullable String owner,
 			String policy, boolean shouldRun, @Nullable String state, @Nullable String waiting, List<String> witnesses,

@@ -28,9 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Enforces the reschedule policies of this host's containers: it labels new ones, lets
- * only the current copy start, and records each change before the client gets the
- * response. It also handles the takeover orders of other nodes.
+ * Enforces the failover policies of this host's containers: it labels new ones, lets only
+ * the current copy start, and records each change before the client gets the response. It
+ * also handles the takeover orders of other nodes.
  */
 public final class FailoverFilter implements EngineFilter {
 

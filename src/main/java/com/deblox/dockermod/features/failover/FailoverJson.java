@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the reschedule policy and the relocations of a container as JSON.
+ * Writes the failover policy and the relocations of a container as JSON.
  */
 public final class FailoverJson {
 

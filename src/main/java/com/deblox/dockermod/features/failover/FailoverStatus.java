@@ -10,7 +10,7 @@ import com.deblox.dockermod.core.events.Relocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A container with a reschedule policy, as clients see it.
+ * A container with a failover policy, as clients see it.
  *
  * @param id its id; empty while no host has it
  * @param image its image, as the create spec names it

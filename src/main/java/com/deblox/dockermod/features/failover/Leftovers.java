@@ -129,7 +129,7 @@ final class Leftovers {
 	private void addContainer(ContainerEntry container) {
 		CopyRecord copy = this.copies.find(container.node(), container.id());
 		if (copy != null && this.copies.isCurrent(copy)) {
-			// give the container up, or its reschedule policy would bring it back
+			// give the container up, or its failover policy would bring it back
 			this.copies.put(copy.forgotten(this.copies.now()));
 		}
 		this.map.put(new Leftover(Leftover.Kind.CONTAINER, container.id(), String.join(", ", container.names()),

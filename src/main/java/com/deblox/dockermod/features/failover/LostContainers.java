@@ -8,7 +8,7 @@ import com.deblox.dockermod.cluster.membership.HostNotice.Kind;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 
 /**
- * Reports the containers with a reschedule policy that are missing on this host, although
+ * Reports the containers with a failover policy that are missing on this host, although
  * neither its node nor its daemon has seen their removal. Thread-safe.
  */
 final class LostContainers {
@@ -34,7 +34,7 @@ final class LostContainers {
 		if (!isRolledBack) {
 			this.ended.add(name);
 			this.notices.set(Kind.CONTAINER_LOST,
-					this.self + " lacks containers with a reschedule policy, and has not seen their removal: "
+					this.self + " lacks containers with a failover policy, and has not seen their removal: "
 							+ HostNotices.list(this.ended),
 					"create them again if Docker's folder went back to a snapshot. If somebody removed them while the node was stopped, nothing is wrong");
 		}
@@ -42,7 +42,7 @@ final class LostContainers {
 			this.notices.set(Kind.ROLLED_BACK,
 					this.self + " is back in an earlier state, as after a return to a snapshot, and creates " + name
 							+ " again",
-					"deploy the containers without a reschedule policy again, and check the data of its volumes");
+					"deploy the containers without a failover policy again, and check the data of its volumes");
 		}
 	}
 

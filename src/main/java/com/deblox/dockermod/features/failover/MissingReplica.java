@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param isLost whether its node is lost; otherwise, only its daemon is down
  * @param isRestarting whether its node was stopped a moment ago, as for an upgrade
  * @param spansHosts whether it has networks, and all of them span hosts
- * @param copy its record if it has a reschedule policy, or {@code null}
+ * @param copy its record if it has a failover policy, or {@code null}
  * @param siblings the replicas of its service on available hosts
  */
 record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestarting, boolean spansHosts,
@@ -67,8 +67,8 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 
 	/**
 	 * Whether other hosts have the files, and the program tolerates a second process that
-	 * uses them. A reschedule policy promises that. So does a sibling with the same
-	 * files, unless a constraint or an affinity has put it on another host.
+	 * uses them. A failover policy promises that. So does a sibling with the same files,
+	 * unless a constraint or an affinity has put it on another host.
 	 */
 	private boolean shares(List<String> files, Set<ReplicaTrait> traits) {
 		return this.copy != null

@@ -31,7 +31,7 @@ import com.deblox.dockermod.features.leases.LeaseProperties;
  * Finds the replicas of a compose project that compose cannot see, because their hosts
  * are unavailable.
  *
- * @param copies the containers with a reschedule policy
+ * @param copies the containers with a failover policy
  * @param leftovers the containers that are already replaced
  */
 record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex resources, Locations locations,

@@ -26,8 +26,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Refuses a reschedule policy for a container that depends on something that only this
- * host has.
+ * Refuses a failover policy for a container that depends on something that only this host
+ * has.
  *
  * @param placement knows the folders and volumes that hosts share
  * @param daemon inspects an object of this host; {@code null} if it is missing
@@ -180,7 +180,7 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 
 	static EngineException refusal(String reason, String remedy) {
 		return new EngineException(ErrorCode.BAD_REQUEST, null, "The container could not fail over, because " + reason
-				+ ": " + remedy + ", or leave out the reschedule policy");
+				+ ": " + remedy + ", or leave out the failover policy");
 	}
 
 }

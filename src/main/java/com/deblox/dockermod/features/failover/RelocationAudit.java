@@ -18,7 +18,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.http.HttpStatus;
 
 /**
- * Counts the containers with a reschedule policy that come to this host from other hosts,
+ * Counts the containers with a failover policy that come to this host from other hosts,
  * and writes an audit record for each failover among them. Thread-safe.
  */
 final class RelocationAudit implements RelocationListener {
@@ -42,7 +42,7 @@ final class RelocationAudit implements RelocationListener {
 
 	private static Counter counter(boolean isPlanned, MeterRegistry registry) {
 		return Counter.builder("dockermod.containers.rescheduled")
-			.description("Containers with a reschedule policy that this host took over from another one. `planned` is "
+			.description("Containers with a failover policy that this host took over from another one. `planned` is "
 					+ "`true` for a move, and `false` for a failover")
 			.tag("planned", Boolean.toString(isPlanned))
 			.register(registry);

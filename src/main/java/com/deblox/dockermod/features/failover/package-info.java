@@ -1,6 +1,6 @@
 /**
- * Fails the containers of a lost host over to other hosts if they have a reschedule
- * policy, and lets compose replace the others.
+ * Fails the containers of a lost host over to other hosts if they have a failover policy,
+ * and lets compose replace the others.
  * <p>
  * {@code FailoverAdmission} labels a new container, and {@code CopyReconciler} keeps its
  * record right. When a host is lost, the first member probes it ({@code NodeFailover}),

@@ -42,7 +42,7 @@ public final class HistoryFilter implements EngineFilter {
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		if (this.history == null) {
 			return EngineResponse.json(this.self, Map.of("notice",
-					this.self + " keeps no history: to get one, set dockermod.history.enabled to true there"));
+					this.self + " does not keep its last hour: set dockermod.history.enabled to true there"));
 		}
 		return EngineResponse.json(this.self, this.history.describe(Series.stepOf(this.clock.instant()),
 				request.caller(), request.path().parameter("container")));

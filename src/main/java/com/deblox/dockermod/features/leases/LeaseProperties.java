@@ -16,9 +16,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param witnesses the three or five nodes that confirm the leases for new containers.
  * Without this setting, the cluster chooses three nodes
- * @param lease the time for which a host may run its containers with
- * reschedule:on-node-failure after most witnesses have answered. It must be longer than a
- * start of the node. 5s to 2m
+ * @param lease the time for which a host may run its containers with the policy
+ * on-node-failure after most witnesses have answered. It must be longer than a start of
+ * the node. 5s to 2m
  * @param guardFolder the folder through which the node and the guard of its host talk
  */
 @ConfigurationProperties("dockermod.restart")

@@ -16,7 +16,7 @@ import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * The networks of one host that do not span hosts. A move keeps containers with a
- * reschedule policy together if they share such a network.
+ * failover policy together if they share such a network.
  *
  * @param ids the ids of the networks by their names, without those that every daemon has
  * @param overlays the names of the other networks

@@ -22,8 +22,8 @@ import com.deblox.dockermod.features.helpers.DataHost;
  * network that does not span hosts.
  *
  * @param names their names, sorted
- * @param services the service of each one that runs and has a reschedule policy. The
- * image stands for the service of a standalone container
+ * @param services the service of each one that runs and has a failover policy. The image
+ * stands for the service of a standalone container
  * @param ports the host ports that they publish
  */
 record MoveGroup(MoveOrder order, NodeName node, List<String> names, List<String> services, Set<String> ports) {
@@ -94,7 +94,7 @@ record MoveGroup(MoveOrder order, NodeName node, List<String> names, List<String
 			.findFirst()
 			.ifPresent((name) -> {
 				throw DataHost.refusal(this.order.name() + " is tied to " + name
-						+ ", which has no reschedule policy or belongs to another project: 'dockermod move' can move it");
+						+ ", which has no failover policy or belongs to another project: 'dockermod move' can move it");
 			});
 	}
 

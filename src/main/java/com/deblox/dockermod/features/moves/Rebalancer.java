@@ -25,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Spreads the containers with a reschedule policy evenly over the nodes that take new
+ * Spreads the containers with a failover policy evenly over the nodes that take new
  * containers. It moves one {@link MoveGroup} after the other. Thread-safe.
  */
 public final class Rebalancer {

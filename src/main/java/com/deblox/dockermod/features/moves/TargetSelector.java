@@ -34,7 +34,7 @@ record TargetSelector(Placement placement, SiteRoutes routes, DataHost source, M
 
 	/**
 	 * The placement sees these labels even if the client names the target, because the
-	 * reschedule policy can need a host with a guard.
+	 * failover policy can need a host with a guard.
 	 */
 	private static final List<String> POLICY = List.of(Labels.FAILOVER, ReschedulePolicy.LABEL);
 
@@ -127,7 +127,7 @@ record TargetSelector(Placement placement, SiteRoutes routes, DataHost source, M
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("HostConfig", ((ObjectNode) container.hostConfig()).deepCopy().remove(COME_ALONG));
 		// Ignore the policy of a container that has no failover label, because it was
-		// created before reschedule policies existed.
+		// created before failover policies existed.
 		Stream.concat(rules.stream(), container.label(Labels.FAILOVER).isEmpty() ? Stream.empty() : POLICY.stream())
 			.filter((label) -> !container.label(label).isEmpty())
 			.forEach((label) -> spec.withObjectProperty("Labels").put(label, container.label(label)));

@@ -39,9 +39,15 @@ class FailoverCommandTests {
 	@Test
 	void failoverListsWaitsAndLastMoves() {
 		assertThat(run("failover").lines()).containsExactly(
-				"NAME   NODE    PROMISE                    STATE             WITNESSES     MOVED",
+				"NAME   NODE    POLICY                     STATE             WITNESSES     MOVED",
 				"db     node2   on-node-failure            waits: no guard   node1,node2   -",
 				"web    node1   on-node-failure-or-split   running           -             from node2, 4 min ago: node2 was lost");
+	}
+
+	@Test
+	void formatKnowsThePolicyUnderItsReleasedName() {
+		assertThat(run("failover db --format {{.Policy}},{{.Promise}}").lines())
+			.containsExactly("on-node-failure,on-node-failure");
 	}
 
 	@Test

@@ -19,7 +19,7 @@ final class HostLab {
 	private HostLab() {
 	}
 
-	/** Runs a container with a reschedule policy, and returns its id. */
+	/** Runs a container with a failover policy, and returns its id. */
 	static String runWithPolicy(String name, String host) {
 		return OverlayLab.docker("run -d --stop-signal KILL --name " + name
 				+ " -e reschedule:on-node-failure-or-split -e constraint:node==~" + host + " busybox sleep 100000");
@@ -52,8 +52,7 @@ final class HostLab {
 	}
 
 	/**
-	 * Returns the hosts on which the cluster lists the container with a reschedule
-	 * policy.
+	 * Returns the hosts on which the cluster lists the container with a failover policy.
 	 */
 	static List<String> hostsWithPolicy(LabNode node) {
 		return node.send("GET", "/cluster/restarts").json().findValuesAsString("dockerInstance");

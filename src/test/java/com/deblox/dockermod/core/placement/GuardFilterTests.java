@@ -23,7 +23,7 @@ import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.spy;
 
 /**
- * Tests that a container with a reschedule policy goes only to hosts that can enforce it.
+ * Tests that a container with a failover policy goes only to hosts that can enforce it.
  */
 @ExtendWith(SharedCluster.class)
 class GuardFilterTests {

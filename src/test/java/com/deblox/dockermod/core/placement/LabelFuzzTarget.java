@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The placement rules and the reschedule policy of a spec are refused briefly, or mean
- * the same in the labels that the node writes. An overlay's label is ignored, or has
+ * The placement rules and the failover policy of a spec are refused briefly, or mean the
+ * same in the labels that the node writes. An overlay's label is ignored, or has
  * addresses that are safe to pass on. The first line is the label, and the others are
  * variables.
  */

@@ -10,7 +10,7 @@ import com.deblox.dockermod.lab.Lab;
 
 /**
  * A random fault of {@link FailoverFaultLabTests}, and its effect on the containers with
- * a reschedule policy.
+ * a failover policy.
  *
  * @param hosts the hosts that it hits at once
  * @param millis its length, or that of each cut of a flapping link

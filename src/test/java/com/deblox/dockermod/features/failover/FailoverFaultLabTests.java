@@ -31,8 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Hits the hosts with random faults, while containers of both reschedule policies write
- * to a common log. {@code DOCKERMOD_FAULTS} is the number of faults (2), and
+ * Hits the hosts with random faults, while containers of both failover policies write to
+ * a common log. {@code DOCKERMOD_FAULTS} is the number of faults (2), and
  * {@code DOCKERMOD_SEED} repeats a run. The report is also in
  * {@code target/restart-faults-SEED.log}.
  */

@@ -159,8 +159,8 @@ class FailoverLabTests extends LabTests {
 	}
 
 	/**
-	 * A drain and an update keep a reschedule policy, and give none to a container
-	 * without one.
+	 * A drain and an update keep a failover policy, and give none to a container without
+	 * one.
 	 */
 	private static void beginChangedOnes() {
 		run("evicted", STRONG, "node2", "-e constraint:node!=node1 " + MoveLab.HEALTHY);

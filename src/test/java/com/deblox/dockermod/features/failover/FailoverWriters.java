@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The containers of {@link FailoverFaultLabTests}. Writers of both reschedule policies
+ * The containers of {@link FailoverFaultLabTests}. Writers of both failover policies
  * append to a {@link CommonLog}, and each host has a plain container with a local volume.
  */
 final class FailoverWriters {

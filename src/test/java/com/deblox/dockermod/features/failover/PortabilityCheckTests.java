@@ -94,7 +94,7 @@ class PortabilityCheckTests {
 
 	private void assertRefused(String spec, String image, String reason) {
 		EngineException refusal = catchThrowableOfType(EngineException.class, () -> check(spec, image));
-		assertThat(refusal).hasMessageContaining(reason).hasMessageEndingWith("or leave out the reschedule policy");
+		assertThat(refusal).hasMessageContaining(reason).hasMessageEndingWith("or leave out the failover policy");
 		assertThat(refusal.errorCode()).isEqualTo(ErrorCode.BAD_REQUEST);
 	}
 

@@ -102,7 +102,8 @@ class HostHistoryTests {
 		FakeEngine daemon = new FakeEngine("node1");
 		EngineResponse response = new HistoryFilter(new NodeName("node1"), null, this.clock)
 			.execute(Requests.request("GET", HistoryFilter.HISTORY), daemon);
-		assertThat(response.readBody()).asString().contains("node1 keeps no history", "dockermod.history.enabled");
+		assertThat(response.readBody()).asString()
+			.contains("node1 does not keep its last hour", "dockermod.history.enabled");
 	}
 
 	private void life(String id, String name, Map<String, String> labels, String... actions) {

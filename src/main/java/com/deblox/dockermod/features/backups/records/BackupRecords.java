@@ -109,7 +109,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.toList();
 	}
 
-	/** Returns the copies of nightly tries that are not removed yet. */
+	/** Returns the copies of trials that are not removed yet. */
 	public List<BackupRecord.Copy> copies() {
 		BackupRecord.Nightly nightly = get(BackupSubject.CLUSTER).nightly();
 		return (nightly != null) ? nightly.copies() : List.of();

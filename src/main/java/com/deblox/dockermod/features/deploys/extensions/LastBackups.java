@@ -34,7 +34,7 @@ public interface LastBackups {
 	 * @param worked the time of the last one that has worked
 	 * @param failed the time of a later try that has failed
 	 * @param error the reason
-	 * @param untried what the last try has left out
+	 * @param untried what the last trial has left out
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	public record LastRestore(@Nullable String worked, @Nullable String failed, @Nullable String error,

@@ -132,7 +132,7 @@ public record Obstacle(String reason, String remedy) {
 			return of("it uses the network of its host", "give it a network of its own" + OVERRIDE);
 		}
 		if (policyOf(service) == ReschedulePolicy.EXCLUSIVE) {
-			return of("its reschedule policy never runs two copies", "use on-node-failure-or-split" + OVERRIDE);
+			return of("its failover policy never runs two copies", "use on-node-failure-or-split" + OVERRIDE);
 		}
 		return hasHealthCheck(service, image, replicas) ? Optional.empty() : Optional.of(UNCHECKED);
 	}
