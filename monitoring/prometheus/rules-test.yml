@@ -16,7 +16,9 @@ tests:
         alertname: DockerModNodeLost
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: '1 of the nodes are lost: their containers answer 503'}
+            exp_annotations:
+              summary: '1 of the nodes are lost: their containers answer 503'
+              description: 'Start the node, or remove it with `dockermod nodes unregister`. If its host is dead, run `dockermod nodes recover`.'
       - eval_time: 105s
         alertname: DockerModNodeLost
         exp_alerts: []
@@ -45,19 +47,27 @@ tests:
         alertname: DockerModNodeStopped
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: '1 of the nodes were stopped, and have not returned: their containers answer 503'}
+            exp_annotations:
+              summary: '1 of the nodes were stopped, and have not returned: their containers answer 503'
+              description: 'Start the node.'
       - eval_time: 7m
         alertname: DockerModNodeLost
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: '1 of the nodes are lost: their containers answer 503'}
+            exp_annotations:
+              summary: '1 of the nodes are lost: their containers answer 503'
+              description: 'Start the node, or remove it with `dockermod nodes unregister`. If its host is dead, run `dockermod nodes recover`.'
       - eval_time: 8m
         alertname: DockerModNotScraped
         exp_alerts:
           - exp_labels: {severity: critical, job: dockermod, instance: node2}
-            exp_annotations: {summary: 'node2 does not give its metrics'}
+            exp_annotations:
+              summary: 'node2 does not give its metrics'
+              description: 'Unless the node is lost, check the port, the firewall, TLS and the token.'
           - exp_labels: {severity: critical, job: dockermod, instance: node3}
-            exp_annotations: {summary: 'node3 does not give its metrics'}
+            exp_annotations:
+              summary: 'node3 does not give its metrics'
+              description: 'Unless the node is lost, check the port, the firewall, TLS and the token.'
   - interval: 15s
     name: a node that is not scraped, and one whose engine is down
     input_series:
@@ -75,17 +85,23 @@ tests:
         alertname: DockerModNotScraped
         exp_alerts:
           - exp_labels: {severity: critical, job: dockermod, instance: node1}
-            exp_annotations: {summary: 'node1 does not give its metrics'}
+            exp_annotations:
+              summary: 'node1 does not give its metrics'
+              description: 'Unless the node is lost, check the port, the firewall, TLS and the token.'
       - eval_time: 60s
         alertname: DockerModEngineDown
         exp_alerts:
           - exp_labels: {severity: critical, instance: node2}
-            exp_annotations: {summary: 'The Docker engine beside node2 does not answer'}
+            exp_annotations:
+              summary: 'The Docker engine beside node2 does not answer'
+              description: 'Run `systemctl status docker` on that host.'
       - eval_time: 15s
         alertname: DockerModIdentityConflict
         exp_alerts:
           - exp_labels: {severity: critical, instance: node2}
-            exp_annotations: {summary: 'node2 does not serve: another node has its name or its engine'}
+            exp_annotations:
+              summary: 'node2 does not serve: another node has its name or its engine'
+              description: 'Give the newer node another name or daemon id, as its error says.'
   - interval: 15s
     name: a node that does not rejoin
     input_series:
@@ -99,7 +115,9 @@ tests:
         alertname: DockerModNodeApart
         exp_alerts:
           - exp_labels: {severity: warning, instance: node3}
-            exp_annotations: {summary: 'node3 reaches a larger part of the cluster, and has not joined it'}
+            exp_annotations:
+              summary: 'node3 reaches a larger part of the cluster, and has not joined it'
+              description: 'The node will restart by itself, and its log shows why.'
   - interval: 15s
     name: a split, and two builds for long
     input_series:
@@ -116,7 +134,9 @@ tests:
         alertname: DockerModNodesDisagree
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: 'Some nodes see 1 fewer nodes than others: the cluster is split, or one cannot join'}
+            exp_annotations:
+              summary: 'Some nodes see 1 fewer nodes than others: the cluster is split, or one cannot join'
+              description: 'Check port 5701 between the sides, and their lists of addresses.'
       - eval_time: 30m
         alertname: DockerModVersionsDiffer
         exp_alerts: []
@@ -124,7 +144,9 @@ tests:
         alertname: DockerModVersionsDiffer
         exp_alerts:
           - exp_labels: {severity: info}
-            exp_annotations: {summary: 'The nodes run 2 different builds'}
+            exp_annotations:
+              summary: 'The nodes run 2 different builds'
+              description: 'Finish the upgrade.'
   - interval: 15s
     name: requests that fail, are slow, are refused at a limit
     input_series:
@@ -151,22 +173,30 @@ tests:
         alertname: DockerModRequestsFail
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: '10% of the requests end with a status of 5xx'}
+            exp_annotations:
+              summary: '10% of the requests end with a status of 5xx'
+              description: 'See `dockermod_requests_total{outcome="failed"}` and the node''s log.'
       - eval_time: 15m
         alertname: DockerModSlow
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'One in ten inspects by node1 takes 4.556s and more'}
+            exp_annotations:
+              summary: 'One in ten inspects by node1 takes 4.556s and more'
+              description: 'A daemon''s disk is slow or a node is short of CPU. Compare `dockermod_engine_requests_waiting`, `dockermod_peer_calls_waiting` and `process_cpu_usage`.'
       - eval_time: 15m
         alertname: DockerModBusy
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'node1 refuses requests, since a limit is reached'}
+            exp_annotations:
+              summary: 'node1 refuses requests, since a limit is reached'
+              description: 'Unless a daemon hangs, use more nodes for your clients, or raise `dockermod.docker.max-requests`.'
       - eval_time: 15m
         alertname: DockerModWrongTokens
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'Somebody sends wrong tokens to node1'}
+            exp_annotations:
+              summary: 'Somebody sends wrong tokens to node1'
+              description: 'Look for a client with an old token, and open the port only for your own machines.'
       - eval_time: 9m
         alertname: DockerModPeersRefused
         exp_alerts: []
@@ -174,7 +204,9 @@ tests:
         alertname: DockerModPeersRefused
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'Something without the secret connects to the ports between the nodes at node1'}
+            exp_annotations:
+              summary: 'Something without the secret connects to the ports between the nodes at node1'
+              description: 'The node logs the address of the stranger or the incompatible node, which gets no data.'
   - interval: 15s
     name: an index that is not kept, orders without a node, and streams that run out
     input_series:
@@ -205,21 +237,31 @@ tests:
         alertname: DockerModIndexStale
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'node1 has not compared its containers with the shared map for 5m 0s'}
+            exp_annotations:
+              summary: 'node1 has not compared its containers with the shared map for 5m 0s'
+              description: 'Read the node''s log, and restart it.'
       - eval_time: 15m
         alertname: DockerModNoPlace
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: '40 orders of containers found no node in ten minutes'}
+            exp_annotations:
+              summary: '40 orders of containers found no node in ten minutes'
+              description: '`dockermod_placement_refusals_total` counts the reasons. Undrain nodes, or make room.'
       - eval_time: 5m
         alertname: DockerModRunsOut
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'node1 uses 90% of its streams, requests, followers, bus clients or open files'}
+            exp_annotations:
+              summary: 'node1 uses 90% of its streams, requests, followers, bus clients or open files'
+              description: 'Find the clients that never disconnect with `ss -tp`, or raise `dockermod.docker.max-streams`, `dockermod.bus.max-sessions` or `LimitNOFILE`.'
           - exp_labels: {severity: warning, instance: node2}
-            exp_annotations: {summary: 'node2 uses 95% of its streams, requests, followers, bus clients or open files'}
+            exp_annotations:
+              summary: 'node2 uses 95% of its streams, requests, followers, bus clients or open files'
+              description: 'Find the clients that never disconnect with `ss -tp`, or raise `dockermod.docker.max-streams`, `dockermod.bus.max-sessions` or `LimitNOFILE`.'
           - exp_labels: {severity: warning, instance: node3}
-            exp_annotations: {summary: 'node3 uses 100% of its streams, requests, followers, bus clients or open files'}
+            exp_annotations:
+              summary: 'node3 uses 100% of its streams, requests, followers, bus clients or open files'
+              description: 'Find the clients that never disconnect with `ss -tp`, or raise `dockermod.docker.max-streams`, `dockermod.bus.max-sessions` or `LimitNOFILE`.'
   - interval: 15s
     name: events that come late, all the time and once
     input_series:
@@ -243,4 +285,6 @@ tests:
         alertname: DockerModEventsLate
         exp_alerts:
           - exp_labels: {severity: warning, instance: node1}
-            exp_annotations: {summary: 'One in ten events is told by node1 4.556s late and more'}
+            exp_annotations:
+              summary: 'One in ten events is told by node1 4.556s late and more'
+              description: 'A host''s clock is wrong, or the node is short of CPU.'

@@ -64,7 +64,7 @@
 {#if part?.notice}
   <Warning tone="info" text={part.notice} />
 {:else if part && host}
-  {#if part.unmeasured}<Warning text="{name} runs too many containers to keep the history of all: it lacks {count(part.unmeasured, 'container')}." />{/if}
+  {#if part.unmeasured}<Warning text="{name} runs too many containers to keep the last hour of all: it lacks {count(part.unmeasured, 'container')}." />{/if}
   <div class="charts">
     <Chart title="CPU" {...common} series={[{ name: 'used', values: host.cpu }]} unit="percent" />
     <Chart title="Memory" {...common} series={[{ name: 'used', values: host.memory }]} limit={host.memoryTotal} unit="bytes" />

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -163,13 +162,11 @@ class MonitoringTests implements ReleasedNodeContract, SecondUserContract {
 	}
 
 	@Test
-	void everyAlertIsDocumented() throws IOException {
-		String page = Files.readString(Path.of("docs/monitoring.md"));
-		Matcher alert = Pattern.compile("- alert: (\\w+)")
-			.matcher(Files.readString(Path.of("monitoring/prometheus/rules.yml")));
-		while (alert.find()) {
-			assertThat(page).contains("### " + alert.group(1) + "\n");
-		}
+	void everyAlertSaysWhatToDo() throws IOException {
+		List<String> alerts = List
+			.of(Files.readString(Path.of("monitoring/prometheus/rules.yml")).split("- alert: ", -1));
+		assertThat(alerts.subList(1, alerts.size())).isNotEmpty()
+			.allSatisfy((alert) -> assertThat(alert).contains("summary: ", "description: "));
 	}
 
 	@ParameterizedTest
