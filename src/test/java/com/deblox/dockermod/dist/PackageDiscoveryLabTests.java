@@ -41,6 +41,9 @@ class PackageDiscoveryLabTests {
 		}
 
 		String shown() {
+			if (this == DNS) {
+				return LIST.shown().replaceFirst("(?s)(member-list:\n *- ).*", "$1nodes.example.org\n");
+			}
 			Page page = Page.all()
 				.stream()
 				.filter((each) -> each.path().endsWith("setups.md"))

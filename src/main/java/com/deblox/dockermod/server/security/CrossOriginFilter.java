@@ -74,7 +74,7 @@ final class CrossOriginFilter extends GenericFilterBean {
 		String origin = request.getHeader("Origin");
 		if (origin != null && !this.own.is(origin, request)) {
 			return "This came from a page of another site (Origin): only this node's own pages may send requests "
-					+ "from a browser";
+					+ "from a browser. If that is the web UI behind a proxy or under a name, set dockermod.page.address to its address";
 		}
 		String site = request.getHeader("Sec-Fetch-Site");
 		if (site != null && !site.equals("same-origin") && !site.equals("none")) {
