@@ -56,9 +56,15 @@ member_facts() {
   network_facts
   node_facts
   ! systemctl --quiet is-enabled dockermod-nightly.timer || echo backup=yes
+  sed -n "s|^export RESTIC_REPOSITORY='\(/.*\)'$|backup-folder=\1|p" /etc/dockermod/nightly.env
   sed -n 's/^      - "\(.*\):[0-9]*"$/lists=\1/p' /etc/dockermod/cluster.yaml
   sed -n 's/^\([0-9.]*\):.*/lists=\1/p' /var/cache/dockermod/members || true
 } 2>/dev/null
+
+# The backups in this server's repository. A storage that hangs must not block the command.
+list_backups() {
+  timeout --verbose 300 dockermod --node unix:///run/dockermod/docker.sock backups --format json
+}
 
 # apt goes on if the command is interrupted, and a new server can run its own upgrade. All other facts depend on their end.
 dpkg_facts() {

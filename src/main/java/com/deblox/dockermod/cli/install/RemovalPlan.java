@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
@@ -107,6 +108,34 @@ record RemovalPlan(String address, @Nullable ListedNode node, @Nullable Facts le
 				+ this.address + "'.");
 	}
 
+	/**
+	 * Fails if the last backups of something would leave with the server. Another
+	 * server's timer proves nothing, because that server can have its own repository.
+	 * @param repository lists the backups that a server can open
+	 */
+	void checkBackups(Function<Facts, List<ListedBackup>> repository) {
+		if (this.leaver == null || !this.leaver.has("backup")) {
+			return;
+		}
+		List<ListedBackup> leaving = repository.apply(this.leaver);
+		List<ListedBackup> staying = this.remaining.values()
+			.stream()
+			.filter((server) -> server.has("backup"))
+			.flatMap((server) -> repository.apply(server).stream())
+			.toList();
+		List<String> missing = leaving.stream()
+			.filter((backup) -> staying.stream().noneMatch((other) -> other.replaces(backup)))
+			.map(ListedBackup::subject)
+			.distinct()
+			.toList();
+		if (!missing.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED, "Only " + this.leaver + " has the last backups of "
+					+ String.join(", ", missing)
+					+ ": run 'dockermod backups run' first. That saves no removed project: to do without its backups, run 'dockermod backups disable' as root on "
+					+ this.leaver + ".");
+		}
+	}
+
 	boolean restarts(Facts server) {
 		return server.all("lists").contains(this.address);
 	}
@@ -116,6 +145,10 @@ record RemovalPlan(String address, @Nullable ListedNode node, @Nullable Facts le
 		if (this.leaver != null) {
 			changes.add(this.leaver + ": " + (this.leaver.isMember() ? "leave the cluster, and " : "")
 					+ "remove DockerMod's firewall rules");
+			if (this.leaver.has("backup-folder")) {
+				changes.add(this.leaver + ": keep its backups in " + this.leaver.get("backup-folder")
+						+ ". Older ones may be nowhere else, so copy that folder before you delete the server");
+			}
 		}
 		if (this.node != null) {
 			changes.add("unregister the node " + this.node.name());

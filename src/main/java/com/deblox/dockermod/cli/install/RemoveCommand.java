@@ -65,6 +65,7 @@ public final class RemoveCommand implements Callable<Integer> {
 			ListedNode node = plan.node();
 			if (node != null && node.isUp()) {
 				checkUnused(node.name());
+				plan.checkBackups((server) -> this.servers.of(server).backups());
 			}
 			say("The plan:\n   " + String.join("\n   ", plan.describe()));
 			if (this.dryRun) {

@@ -126,6 +126,10 @@ public final class Server {
 		return ListedNode.parse(run("ask its node", List.of("node", "nodes", "--json")));
 	}
 
+	List<ListedBackup> backups() {
+		return ListedBackup.parse(run("list its backups", List.of("list_backups")));
+	}
+
 	/** Waits until a check finds no problem. */
 	void await(Duration patience, Supplier<Optional<String>> check) throws InterruptedException {
 		Deadline deadline = Deadline.in(patience);

@@ -48,10 +48,13 @@ class ServerRemovalTests {
 			  *'unregister host1') rm ../1/state ;;
 			  *nodes*) echo '{"nodes": ['$([ ! -e ../1/state ] || echo $(row 1),) $(row 2), $(row 3)']}' ;;
 			  *ingress*) cat ingress ;;
+			  *'backups --format json') ! cat locked >&2 && touch backups && cat backups ;;
 			esac
 			""";
 
 	private static final String REMOVE = "--context shop cluster remove host1";
+
+	private static final String NIGHTLY = "dockermod-nightly.timer";
 
 	private static final String PREVIEW = "/cluster/nodes/host1/drain/preview";
 
@@ -73,7 +76,8 @@ class ServerRemovalTests {
 		this.laptop.program("dockermod", DOCKERMOD);
 		this.laptop.program("ip", "echo 2: eth0 inet 10.0.0.$N/24");
 		this.laptop.program("uname", "echo host$N");
-		this.laptop.program("systemctl", "case $1 in --quiet) [ -e backup ] ;; st*) echo $N $1 >>../restarts ;; esac");
+		this.laptop.program("systemctl",
+				"case $1 in --quiet) [ -e $3 ] ;; disable) [ $2 = --now ] && rm $3 ;; st*) echo $N $1 >>../restarts ;; esac");
 		this.laptop.program("ufw",
 				"case $1 in show) cat rules ;; delete) shift; ! cat broken && sed -i \"/^ufw $* comment/d\" rules ;; esac");
 		for (String other : List.of("ss", "firewall-cmd", "dpkg-query", "journalctl")) {
@@ -135,7 +139,7 @@ class ServerRemovalTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1/ingress, host1, serves domains", "1/backup, yes, makes the only backup",
+	@CsvSource({ "1/ingress, host1, serves domains", "1/dockermod-nightly.timer, yes, makes the only backup",
 			"3/state, lost, host3 is not up", "3/off, yes, no working login at host3",
 			"3/secret, new, no working login at host3", "1/state, engine-down, may have data" })
 	void removeWhenAServerDoesNotFitChangesNothing(String file, String text, String reason) throws IOException {
@@ -144,10 +148,66 @@ class ServerRemovalTests {
 	}
 
 	@Test
+	void removeTurnsBothTimersOffOnlyAtTheServerThatLeaves() throws IOException {
+		List<String> timers = List.of(NIGHTLY, "dockermod-hourly.timer");
+		for (String timer : timers) {
+			this.laptop.write("1/" + timer, "");
+			this.laptop.write("2/" + timer, "");
+		}
+		this.laptop.succeed(REMOVE);
+		assertThat(timers).allSatisfy((timer) -> {
+			assertThat(file("1/" + timer)).doesNotExist();
+			assertThat(file("2/" + timer)).exists();
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "blog, 10, complete", "shop, 08, complete", "shop, 10, incomplete" })
+	void removeWhenNoOtherRepositoryHasTheLastBackupChangesNothing(String project, String day, String result)
+			throws IOException {
+		backUp("1", "shop", "10", "complete");
+		backUp("2", project, day, result);
+		assertRefused("has the last backups of the project shop: run 'dockermod backups run'");
+	}
+
+	@Test
+	void removeWhenTheOtherRepositoryIsEmptyOrUnreadableChangesNothing() throws IOException {
+		backUp("1", "shop", "10", "complete");
+		this.laptop.write("2/" + NIGHTLY, "");
+		assertRefused("has the last backups of the project shop");
+		this.laptop.write("2/locked", "wrong password");
+		assertRefused("could not list its backups", "wrong password");
+	}
+
+	@Test
+	void removeWhenAnotherServerHasTheLastNightNamesTheFolderThatLeaves() throws IOException {
+		backUp("1", "shop", "10", "complete");
+		backUp("3", "shop", "09", "complete");
+		this.laptop.write("1/nightly.env", "export RESTIC_REPOSITORY='/srv/backups'\n");
+		this.laptop.succeed(REMOVE);
+		assertThat(this.laptop.out).contains("keep its backups in /srv/backups");
+		assertForgotten();
+	}
+
+	@Test
+	void removeWhenTheBackupsOfTheServerAreDisabledDoesWithoutThem() throws IOException {
+		backUp("1", "shop", "10", "complete");
+		Files.delete(file("1/" + NIGHTLY));
+		this.laptop.succeed(REMOVE);
+	}
+
+	@Test
 	void removeWhenTheClusterNeedsTheServerChangesNothing() {
 		this.node.json(PREVIEW, "{\"moves\": [{\"volume\": \"data\"}]}")
 			.json("/cluster/restarts", "{\"containers\": [{\"name\": \"db\", \"witnesses\": [\"host1\"]}]}");
 		assertRefused("nodes drain host1 --move", "is a witness of db");
+	}
+
+	private void backUp(String host, String project, String day, String result) throws IOException {
+		this.laptop.write(host + "/" + NIGHTLY, "");
+		this.laptop.write(host + "/backups", """
+				{"Kind": "project", "Name": "%s", "Time": "2026-01-%sT03:00:00Z", "Result": "%s"}
+				""".formatted(project, day, result));
 	}
 
 	private void assertRefused(String... reasons) {
