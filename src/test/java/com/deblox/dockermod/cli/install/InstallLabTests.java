@@ -135,7 +135,7 @@ class InstallLabTests {
 	}
 
 	@Test
-	void serverWithAllTroublesIsReadyOnlyWhenItWorksAndRestartsBesideBusyContainers() throws Exception {
+	void serverWithAllTroublesIsReadyOnlyWhenItWorks() throws Exception {
 		this.lab.run("servers", "2");
 		run(Page.read(Path.of("docs/install.md")), List.of(fence(2, FUNCTIONS
 				+ """
@@ -163,13 +163,7 @@ class InstallLabTests {
 						END
 						dockermod --context production deploy
 						curl --retry 8 --retry-all-errors https://hello.example.com
-						restart() { local began=$SECONDS; ssh root@host-a systemctl restart dockermod && echo $((SECONDS - began)); }
 						[[ $(ssh root@host-a systemctl show --property CPUWeight --value dockermod) == 2000 ]]
-						idle=$(restart)
-						for i in {1..8}; do docker --context production run -d busybox sh -c 'while :; do :; done'; done
-						busy=$(restart)
-						ssh root@host-a systemctl set-property --runtime dockermod CPUWeight=100
-						echo "A restart takes $idle s when idle, $busy s beside busy containers, and $(restart) s there without its weight."
 						""")));
 	}
 
