@@ -42,7 +42,10 @@ public enum Capability {
 	KEPT_LOGS,
 
 	/** It protects the data that was lost with a host, and restores only that. */
-	LOST_DATA;
+	LOST_DATA,
+
+	/** It runs {@code pre_stop} in the containers that an update names. */
+	UPDATE_HOOKS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

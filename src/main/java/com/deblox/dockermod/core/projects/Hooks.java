@@ -26,6 +26,10 @@ public record Hooks(List<JsonNode> postStart, List<JsonNode> preStop,
 		this(postStart, preStop, null);
 	}
 
+	public Hooks withoutPreStop() {
+		return new Hooks(this.postStart, List.of(), this.preStart);
+	}
+
 	/** Finds the hooks of containers. */
 	@FunctionalInterface
 	public interface Source {

@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
@@ -231,9 +232,25 @@ final class ProjectUpdate {
 		return response;
 	}
 
-	/** A replacement that stands in for a restart runs {@code pre_stop} as that would. */
+	/**
+	 * A replacement that stands in for a restart runs {@code pre_stop} as that would. The
+	 * container's node does so once the container has left the traffic.
+	 */
 	private NodeResponse sendChange(ContainerDetails container, ObjectNode change) {
-		ObjectNode together = withFollowers(container, change);
+		ObjectNode together = withFollowers(container, change).deepCopy();
+		if (this.order.targets().cluster().node(target(container).node().value()).lacks(Capability.UPDATE_HOOKS)) {
+			runPreStopForOlderNode(container);
+		}
+		else {
+			Stream.concat(Stream.of(container), this.project.usersOf(container).stream())
+				.filter((one) -> findToRestart(one) != null)
+				.forEach((one) -> together.withArrayProperty(SpecChange.RESTARTING).add(one.name()));
+		}
+		return this.order.updater()
+			.replace(target(container), together, this.order.login(), this.changing != null, this.order.context());
+	}
+
+	private void runPreStopForOlderNode(ContainerDetails container) {
 		ContainerDetails now = findToRestart(container);
 		if (now != null && now.status().equals("running")) {
 			List<JsonNode> preStop = this.order.lifecycle().hooks().find(now).preStop();
@@ -241,8 +258,6 @@ final class ProjectUpdate {
 				Lifecycle.run("In " + now.name() + ", the hook", preStop, now.id(), client(container));
 			}
 		}
-		return this.order.updater()
-			.replace(target(container), together, this.order.login(), this.changing != null, this.order.context());
 	}
 
 	/**

@@ -66,10 +66,11 @@ final class Recreation {
 		List<ContainerDetails> group = followers.with(old);
 		group.forEach(Recreation::check);
 
+		List<ContainerDetails> tied = followers.tiedTo(old);
 		Map<String, Hooks> hooks = new HashMap<>();
 		group.stream()
 			.filter(ContainerDetails::isRunningOrRestarting)
-			.forEach((one) -> hooks.put(one.id(), this.lifecycle.hooks().find(one)));
+			.forEach((one) -> hooks.put(one.id(), findHooks(one, tied.contains(one) || restarts(one, group, change))));
 		if (hooks.values().stream().anyMatch((one) -> one.preStart() != null)) {
 			throw new DaemonError(CONFLICT, "An update of " + old.name()
 					+ " cannot run the pre_start of its compose file: use 'dockermod deploy' instead");
@@ -77,7 +78,6 @@ final class Recreation {
 		this.lifecycle.routes().checkReplaceable(group);
 		Map<String, SiteRoutes.Arrival> arrivals = new HashMap<>();
 		group.forEach((one) -> arrivals.put(one.id(), this.lifecycle.routes().expectSuccessors(List.of(one))));
-		List<ContainerDetails> tied = followers.tiedTo(old);
 		Replacement replacement = new Replacement(this.client, old, change);
 		List<Pair> pairs = new ArrayList<>(
 				List.of(replacement.create(old.isRunningOrRestarting(), tied.stream().map(DockerObject::id).toList())));
@@ -92,8 +92,9 @@ final class Recreation {
 				failed = follower.name() + " needs " + old.name() + ", and does not run with its new container";
 				boolean changes = change.followers().contains(follower.name());
 				culprit = changes ? follower : old;
+				Hooks own = hooks.getOrDefault(follower.id(), Hooks.NONE);
 				follow(follower, changes ? change : null, follower.isRunningOrRestarting(),
-						hooks.getOrDefault(follower.id(), Hooks.NONE), pairs, warnings);
+						tied.contains(follower) ? own.withoutPreStop() : own, pairs, warnings);
 			}
 			// This comes last, because a follower can be the one that opens the port.
 			culprit = old;
@@ -114,16 +115,25 @@ final class Recreation {
 				followers.names().stream().filter(change.followers()::contains).sorted().toList());
 	}
 
+	/** Whether the compose file wants a container restarted in this update. */
+	private static boolean restarts(ContainerDetails container, List<ContainerDetails> group, SpecChange change) {
+		return change.restarting().contains(container.name())
+				|| group.stream().anyMatch((other) -> Project.restartsWith(container, other));
+	}
+
+	/** As with compose 2, only what restarts with another one gets {@code pre_stop}. */
+	private Hooks findHooks(ContainerDetails container, boolean restarts) {
+		Hooks hooks = this.lifecycle.hooks().find(container);
+		return (restarts && container.status().equals("running")) ? hooks : hooks.withoutPreStop();
+	}
+
 	/**
 	 * Stops the containers as the node, so that they keep their room in the owner's
-	 * limits for the new containers or for a rollback. As with compose 2,
-	 * {@code pre_stop} runs only in those that stop for another one.
+	 * limits for the new containers or for a rollback.
 	 */
 	private void stop(ContainerDetails old, List<ContainerDetails> tied, Map<String, Hooks> hooks) {
 		this.lifecycle.stop(Stream.concat(tied.reversed().stream(), Stream.of(old)).toList(),
-				(one) -> (tied.contains(one) && one.status().equals("running"))
-						? hooks.getOrDefault(one.id(), Hooks.NONE) : Hooks.NONE,
-				this.client.asNode());
+				(one) -> hooks.getOrDefault(one.id(), Hooks.NONE), this.client.asNode());
 	}
 
 	private static void check(ContainerDetails old) {
@@ -158,7 +168,10 @@ final class Recreation {
 					.with(Sharing.redirect(follower, pairs.stream().collect(Collectors.toMap(Pair::oldId, Pair::id)))));
 		pairs.add(replacement.create(runs, List.of()));
 		warnings.addAll(replacement.warnings());
-
+		// After a crash, only the label of the new container shows that the old one ran.
+		if (!hooks.preStop().isEmpty()) {
+			this.lifecycle.stop(List.of(follower), (one) -> hooks, this.client.asNode());
+		}
 		swap(pairs.getLast(), hooks, change != null || follower.isWell());
 	}
 

@@ -26,11 +26,15 @@ import tools.jackson.databind.node.ObjectNode;
  * {@link SpecDiff} finds
  * @param followers the names of those {@link Followers} that get the same change, so that
  * their old version never starts again
+ * @param restarting the names of the containers whose replacement stands in for a
+ * restart, so that they get their {@code pre_stop}
  */
 record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean keepsImage, boolean acceptsDifferences,
-		Set<String> followers) {
+		Set<String> followers, Set<String> restarting) {
 
 	static final String FOLLOWERS = "followers";
+
+	static final String RESTARTING = "restarting";
 
 	private static final String ENV = "Env";
 
@@ -39,7 +43,11 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 			.readTree((body != null && body.length > 0) ? body : new byte[] { '{', '}' });
 		return new SpecChange(json.path("image").asString(null), json.path("env"), json.path("spec"),
 				json.path("keepImage").asBoolean(false), json.path("acceptDifferences").asBoolean(false),
-				json.path(FOLLOWERS).valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()));
+				names(json.path(FOLLOWERS)), names(json.path(RESTARTING)));
+	}
+
+	private static Set<String> names(JsonNode array) {
+		return array.valueStream().map((name) -> name.asString("")).collect(Collectors.toSet());
 	}
 
 	/**
@@ -48,7 +56,8 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 	 * replaced.
 	 */
 	static SpecChange none(boolean keepsImage) {
-		return new SpecChange(null, MissingNode.getInstance(), MissingNode.getInstance(), keepsImage, true, Set.of());
+		return new SpecChange(null, MissingNode.getInstance(), MissingNode.getInstance(), keepsImage, true, Set.of(),
+				Set.of());
 	}
 
 	/** Adds fields of the host configuration. */
@@ -56,7 +65,8 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 		ObjectNode patch = (this.spec instanceof ObjectNode own) ? own.deepCopy()
 				: JsonNodeFactory.instance.objectNode();
 		patch.withObjectProperty("HostConfig").setAll(hostConfig);
-		return new SpecChange(this.image, this.env, patch, this.keepsImage, this.acceptsDifferences, Set.of());
+		return new SpecChange(this.image, this.env, patch, this.keepsImage, this.acceptsDifferences, Set.of(),
+				Set.of());
 	}
 
 	/** Whether the client wants only a newer image of the same name. */

@@ -124,6 +124,27 @@ class ProjectUpdateLabTests extends LabTests {
 
 	@Test
 	@Tag("release-variants")
+	void updateRunsPreStopInTheSameUsersOfAVolumeAsCompose() throws IOException {
+		String file = """
+				x-logged: &logged
+				  {image: busybox, command: sleep 1000, volumes_from: [lender], SERVICE,
+				   pre_stop: [{command: [sh, -c, 'echo $$NAME >>/data/log']}]}
+				services:
+				  lender: {image: busybox, command: sleep 1000, volumes: [data:/data], environment: {V: one}, SERVICE}
+				  plain: {<<: *logged, environment: {NAME: plain}}
+				  eager: {<<: *logged, environment: {NAME: eager}, depends_on: {lender: {condition: service_started, restart: true}}}
+				volumes: {data: {}}
+				""";
+		up(file);
+		up(file.replace("V: one", "V: two"));
+		assertThat(docker("exec", "shop-lender-1", "cat", "/data/log").lines()).containsExactly("eager");
+		Dockermod update = Dockermod.run(node2, "update", "-e", "V=three", "shop-lender-1");
+		assertThat(update.status()).as(update.toString()).isZero();
+		assertThat(docker("exec", "shop-lender-1", "cat", "/data/log").lines()).containsExactly("eager", "eager");
+	}
+
+	@Test
+	@Tag("release-variants")
 	void updateStartsAContainerThatFollowsAnotherOnceAndAfterAllThatItNeeds() throws IOException {
 		up("""
 				x-logged: &logged {image: busybox, command: [sh, -c, 'echo $$NAME$$V >>/data/log; sleep 1000'], volumes: [data:/data], SERVICE}
