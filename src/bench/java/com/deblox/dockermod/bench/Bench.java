@@ -43,7 +43,7 @@ final class Bench {
 			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), DeployWaitMeasurements.chain(),
 			DeployWaitMeasurements.downtime(), IngressMeasurement.create(), BuildMeasurement.create(),
 			BackupMeasurement.create(), BackupGrowthMeasurement.create(), BackupHoursMeasurement.create(),
-			FailoverMeasurement.create(), DeployImageMeasurement.create("classic", "plain"),
+			FailoverMeasurement.create(), WeightMeasurement.create(), DeployImageMeasurement.create("classic", "plain"),
 			DeployImageMeasurement.create("containerd", "containerd-store"));
 
 	private Bench() {
@@ -98,7 +98,7 @@ final class Bench {
 
 	private static boolean isSelected(Measurement measurement, List<String> prefixes) {
 		if (prefixes.isEmpty()) {
-			return Stream.of(FailoverMeasurement.PREFIX, BackupMeasurement.PREFIX)
+			return Stream.of(FailoverMeasurement.PREFIX, BackupMeasurement.PREFIX, WeightMeasurement.PREFIX)
 				.noneMatch(measurement.figures().getFirst().name()::startsWith);
 		}
 		return measurement.figures()
