@@ -7,13 +7,24 @@ disk_in() {
     ! -name templates ! -name hazelcast.yaml ! -name daemon.json ! -name containerd.toml ! -name snapshot -printf '%f\n'
 }
 
+erase_disk() {
+  local name
+  for name in $(disk_in "$1"); do
+    rm -rf --one-file-system "${1:?}/$name"
+  done
+}
+
+# Switches the host off, and leaves it as a new installation under the same name and address.
+wipe_host() {
+  host_off "$1"
+  erase_disk "$(folder_of "$1")"
+}
+
 # Copies a disk as a hypervisor does: also that of a running host, which then looks like one after a power failure.
 copy_disk() {
-  local from=$1 to=$2 name
+  local from=$1 to=$2
   mkdir -p "$to"
-  for name in $(disk_in "$to"); do
-    rm -rf --one-file-system "${to:?}/$name"
-  done
+  erase_disk "$to"
   # tar ends with 1 if a file changes meanwhile
   { disk_in "$from" | tar --create --directory "$from" --one-file-system --xattrs --xattrs-include='*' --files-from - \
     --warning=no-file-ignored --warning=no-file-changed --warning=no-file-removed || (($? == 1)); } |

@@ -12,8 +12,8 @@ LEFT_TO_ALL='left to script/test all'
 surefire() {
   local name=$1
   shift
-  # The life test is one long method, and Surefire would hold its output back until the end.
-  [[ $* != *-Dgroups=release-life* && $* != *[=,]LifeLabTests* ]] || set -- -Dmaven.test.redirectTestOutputToFile=false "$@"
+  # A life test is one long method, and Surefire would hold its output back until the end.
+  [[ $* != *-Dgroups=release-life* && ! $* =~ [=,](Team)?LifeLabTests ]] || set -- -Dmaven.test.redirectTestOutputToFile=false "$@"
   maven -Dtest.reports="$RESULTS/$name" -DtempDir="surefire-$name" -DfailIfNoTests "$@" surefire:test 2>&1 |
     tee "$RESULTS/$name.log" | print_progress "$name" || { print_failures "$name"; return 1; }
   print_skipped "$name"
@@ -37,7 +37,7 @@ print_progress() {
       elif [[ $line == *LabTests ]]; then
         progress "$1: ${BASH_REMATCH[2]} (${BASH_REMATCH[1]} s)"
       fi
-    elif [[ $line == *' WARN '*.life.Life*' : '* ]]; then
+    elif [[ $line == *' WARN '*[.m]Life*' : '* ]]; then
       progress "$1: ${line#* : }"
     elif [[ $line == *'] Tests run: '* ]]; then
       say "$line"

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -49,7 +48,7 @@ class LifeLabTests extends LabTests {
 	private static final Logger logger = LoggerFactory.getLogger(LifeLabTests.class);
 
 	private final List<LifeStep> steps = Stream
-		.of(setting("DOCKERMOD_STEPS", "update,backup,restore,move,failover").split(",", -1))
+		.of(Series.setting("DOCKERMOD_STEPS", "update,backup,restore,move,failover").split(",", -1))
 		.map(LifeStep::of)
 		.sorted()
 		.toList();
@@ -85,12 +84,12 @@ class LifeLabTests extends LabTests {
 
 	@Test
 	void projectsLiveInTheClusterAsOnABareDaemon() throws IOException {
-		long seed = Long.parseLong(setting("DOCKERMOD_SEED", Long.toString(System.currentTimeMillis())));
+		long seed = Series.seed();
 		logger.warn("DOCKERMOD_SEED={}", seed);
-		String chosen = setting("DOCKERMOD_ROWS", "");
+		String chosen = Series.setting("DOCKERMOD_ROWS", "");
 		if (chosen.isEmpty()) {
 			Random random = new Random(seed);
-			BooleanSupplier hasTime = timer("DOCKERMOD_MINUTES", "10");
+			BooleanSupplier hasTime = Series.timer("DOCKERMOD_MINUTES", "10");
 			while (hasTime.getAsBoolean()) {
 				round(LifeProject.deal(random), hasTime);
 			}
@@ -98,7 +97,7 @@ class LifeLabTests extends LabTests {
 		else {
 			round(Stream.of(chosen.split(" ", -1)).map(LifeLabTests::rows).toList(), () -> true);
 		}
-		List<LifeFailure> distinct = new LifeShrinker(this::live, timer("DOCKERMOD_SHRINK_MINUTES", "5"))
+		List<LifeFailure> distinct = new LifeShrinker(this::live, Series.timer("DOCKERMOD_SHRINK_MINUTES", "5"))
 			.shrink(this.failures);
 		if (!distinct.isEmpty()) {
 			String report = "DOCKERMOD_SEED=" + seed + " has " + distinct.size() + " failures, which are also in "
@@ -147,15 +146,6 @@ class LifeLabTests extends LabTests {
 
 	private static List<LifeRow> rows(String names) {
 		return Stream.of(names.split(",", -1)).filter((name) -> !name.equals("none")).map(LifeRow::named).toList();
-	}
-
-	private static BooleanSupplier timer(String name, String minutes) {
-		long end = System.nanoTime() + Duration.ofMinutes(Long.parseLong(setting(name, minutes))).toNanos();
-		return () -> System.nanoTime() - end < 0;
-	}
-
-	private static String setting(String name, String otherwise) {
-		return System.getenv().getOrDefault(name, otherwise);
 	}
 
 }

@@ -85,13 +85,7 @@ final class LifeShrinker {
 		List<LifeRow> suspect = suspect(rows, difference);
 		List<LifeProject> candidates = new ArrayList<>(List.of(new LifeProject(suspect, last),
 				new LifeProject(List.of(), last), new LifeProject(suspect, steps), new LifeProject(rows, last)));
-		for (int size = rows.size() / 2; size > 0; size /= 2) {
-			for (int from = 0; from < rows.size(); from += size) {
-				List<LifeRow> rest = new ArrayList<>(rows);
-				rest.subList(from, Math.min(from + size, rows.size())).clear();
-				candidates.add(new LifeProject(rest, steps));
-			}
-		}
+		Series.withoutParts(rows).forEach((rest) -> candidates.add(new LifeProject(rest, steps)));
 		for (LifeStep step : steps) {
 			if (step != failure.step()) {
 				candidates.add(new LifeProject(rows, steps.stream().filter((other) -> other != step).toList()));

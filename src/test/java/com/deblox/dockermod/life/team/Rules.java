@@ -1,0 +1,180 @@
+package com.deblox.dockermod.life.team;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.life.team.Hosts.Replica;
+import com.deblox.dockermod.life.team.TeamProject.Existence;
+import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The rules that must hold after each step. A lost row breaks them at once. For all else,
+ * the cluster gets time to settle.
+ */
+record Rules(Team team, Hosts hosts, Terminal terminal, SiteClient client, DueRuns runs) {
+
+	private static final int SETTLING_SECONDS = 150;
+
+	/** A problem that can pass by itself explains an outage only after this time. */
+	private static final Duration PASSING = Duration.ofSeconds(75);
+
+	private static final Set<String> OF_LOST_HOST = Set.of("node-lost", "node-stopped", "data-lost");
+
+	/** These stay while all runs, until somebody acts or a later attempt succeeds. */
+	private static final Set<String> LASTING = Set.of("deploy-failed", "backup-failed", "restore-failed", "job-failed",
+			"data-set-aside", "not-spread");
+
+	/** Checks all rules through one node. */
+	void check(LabNode node) {
+		Instant start = Instant.now();
+		eventually(() -> {
+			checkNothingMoves(node);
+			boolean isWell = !this.hosts.isOneAway();
+			for (TeamProject project : this.team.projects) {
+				isWell &= check(project, node, Instant.now().isAfter(start.plus(PASSING)));
+			}
+			if (isWell) {
+				assertThat(problems(node)).as("the problems while all is well")
+					.allMatch((one) -> LASTING.contains(one.path("kind").asString()));
+			}
+			checkLists(node);
+			checkRevocations();
+		});
+		this.team.projects.forEach((project) -> project.ledger.resume(Instant.now()));
+		assertThat(this.client.servers()).as("the databases that took rows, in turn").doesNotHaveDuplicates();
+	}
+
+	void eventually(ThrowingRunnable rule) {
+		LabTests.await(SETTLING_SECONDS).pollInterval(Duration.ofSeconds(2)).pollInSameThread().untilAsserted(rule);
+	}
+
+	/** A change goes on if its command has lost the connection. */
+	private void checkNothingMoves(LabNode node) {
+		assertThat(node.send("GET", "/cluster/losses").json().findValuesAsString("state")).doesNotContain("returning");
+		if (!this.hosts.isOneAway()) {
+			assertThat(node.send("GET", "/cluster/moves").json().findValuesAsString("state")).doesNotContain("running");
+		}
+	}
+
+	/** Returns whether a project is well. Otherwise a problem must explain why not. */
+	private boolean check(TeamProject project, LabNode node, boolean hasWaited) {
+		List<Replica> replicas = this.hosts.replicasOf(project.name);
+		List<String> withData = this.hosts.withDataOf(project.name);
+		if (project.existence == Existence.NO) {
+			assertThat(replicas).as("the containers of the absent " + project.name).isEmpty();
+			assertThat(withData).as("the hosts with data of the absent " + project.name).isEmpty();
+			return true;
+		}
+		assertThat(replicas.stream().filter((one) -> one.runs("db"))).as("the databases").hasSizeLessThan(2);
+		Instant start = Instant.now();
+		Optional<List<String>> rows = this.team.read(project);
+		if (rows.isPresent()) {
+			checkRows(project, rows.get(), start, node);
+			checkReplicas(project, replicas, hasWaited);
+		}
+		else if (project.existence == Existence.YES) {
+			assertThat(problems(node)).as("%s does not answer, with %s. The problems", project.name, replicas)
+				.anyMatch((one) -> explains(one, project, hasWaited));
+		}
+		return rows.isPresent();
+	}
+
+	private void checkRows(TeamProject project, List<String> rows, Instant read, LabNode node) {
+		boolean hasJob = project.replicas() == 0;
+		if (hasJob) {
+			readRuns(node);
+		}
+		List<String> missing = project.ledger.missingIn(new HashSet<>(rows), read);
+		if (!missing.isEmpty()) {
+			// unlike a failed assertion, this ends the wait
+			throw new IllegalStateException(project.name + " has lost the acknowledged rows " + missing);
+		}
+		if (hasJob) {
+			this.runs.check(rows);
+		}
+	}
+
+	void readRuns(LabNode node) {
+		this.runs.add(node.send("GET", "/cluster/projects/reports/runs").json().path("runs"));
+	}
+
+	private void checkReplicas(TeamProject project, List<Replica> replicas, boolean hasWaited) {
+		Set<String> versions = project.versions();
+		List<Replica> running = replicas.stream().filter((one) -> one.runs("web")).toList();
+		assertThat(running).as("the replicas of " + project.name)
+			.allMatch((one) -> versions.isEmpty() || versions.contains(one.label("version")), "has " + versions);
+		if (!this.hosts.isOneAway() || !hasWaited) {
+			assertThat(running).as("the replicas of " + project.name).hasSizeLessThanOrEqualTo(project.replicas());
+			assertThat(replicas).as("the containers of " + project.name)
+				.allMatch((one) -> one.state().equals("running") && one.name().matches("\\w+-\\w+-\\d+"));
+		}
+	}
+
+	private static boolean explains(JsonNode problem, TeamProject project, boolean hasWaited) {
+		String kind = problem.path("kind").asString();
+		return problem.toString().contains(project.name)
+				? OF_LOST_HOST.contains(kind)
+						|| (hasWaited && (!LASTING.contains(kind) || kind.equals("deploy-failed")))
+				: kind.startsWith("node-");
+	}
+
+	private void checkLists(LabNode node) {
+		Dockermod list = this.terminal.look(node, "projects", List.of());
+		for (TeamProject project : this.team.projects) {
+			long listed = list.lines().stream().filter((line) -> line.startsWith(project.key() + " ")).count();
+			assertThat(listed).as("how often %s is in %s", project.key(), list)
+				.isBetween((project.existence == Existence.YES) ? 1L : 0L,
+						(project.existence == Existence.NO) ? 0L : 1L);
+			Dockermod status = this.terminal.look(node, "status " + project.options(), List.of());
+			assertThat(status.status()).as("%s beside %s", status, list)
+				.isIn((listed == 0) ? List.of(1) : this.hosts.isOneAway() ? List.of(0, 4) : List.of(0));
+		}
+	}
+
+	private void checkRevocations() {
+		for (String token : this.team.revokedTokens) {
+			this.hosts.live()
+				.stream()
+				.map((host) -> new LabNode(host, LabTests.lab.node(host).uri(), token))
+				.forEach((node) -> assertThat(node.send("GET", "/cluster/projects").status())
+					.as("the answer of " + node.name() + " to a revoked token")
+					.isEqualTo(401));
+		}
+	}
+
+	/**
+	 * Describes what a refused command must leave as it is. A failover goes on by itself,
+	 * and a job creates its volume.
+	 */
+	List<String> state() {
+		LabNode node = this.hosts.via("node1");
+		return Stream.concat(Lab.NODES.stream().map((host) -> host + " " + node.stateOf(host)),
+				this.team.projects.stream()
+					.filter((project) -> project.replicas() > 0)
+					.flatMap((project) -> Stream.concat(
+							Stream.of(project.name + " has data on " + this.hosts.withDataOf(project.name)),
+							this.hosts.replicasOf(project.name)
+								.stream()
+								.filter((one) -> !(this.hosts.isOneAway() && project.failsOver && !one.runs("db")))
+								.map(Replica::toString))))
+			.sorted()
+			.toList();
+	}
+
+	List<JsonNode> problems(LabNode node) {
+		return node.send("GET", "/cluster/problems").json().required("problems").valueStream().toList();
+	}
+
+}

@@ -1,0 +1,80 @@
+package com.deblox.dockermod.life.team;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.life.team.Step.Verb;
+
+/** Draws the steps of a life. They depend only on the seed. */
+final class StepDealer {
+
+	/** A verb that stands twice is twice as likely. */
+	private static final List<Verb> DAILY = verbs("""
+			deploy deploy deploy bad bad protect rollback restart restart task backup backup backup
+			restore restore move move drain prune prune purge revoke advice""");
+
+	private static final List<Verb> FAULTS = verbs("reboot reset cut cut die die die");
+
+	private static final List<Verb> AFTER_LOSS = verbs(
+			"recover recover recover unregister unregister advice return return return wipe");
+
+	private static final List<String> PROJECTS = List.of("site", "site", "reports", "notes");
+
+	private final Random random;
+
+	private boolean isHostAway;
+
+	private StepDealer(Random random) {
+		this.random = random;
+	}
+
+	static List<Step> deal(long seed, int count) {
+		StepDealer dealer = new StepDealer(new Random(new Random(seed).nextLong()));
+		List<Step> steps = new ArrayList<>();
+		PROJECTS.stream().distinct().forEach((name) -> steps.add(new Step(Verb.DEPLOY, name, dealer.pick(Lab.NODES))));
+		steps.add(new Step(Verb.BACKUP, "", dealer.pick(Lab.NODES)));
+		while (steps.size() < count) {
+			Step step = dealer.next(true);
+			steps.add((dealer.random.nextInt(3) > 0) ? step
+					: step.with(dealer.random.nextInt(10), dealer.next(!step.verb().isOfHost())));
+		}
+		return steps;
+	}
+
+	private Step next(boolean mayBeOfHost) {
+		Verb verb;
+		do {
+			int share = this.random.nextInt(10);
+			verb = pick(this.isHostAway ? ((share < 6) ? AFTER_LOSS : DAILY) : ((share < 3) ? FAULTS : DAILY));
+		}
+		while (verb.isOfHost() && !mayBeOfHost);
+		if (List.of(Verb.CUT, Verb.DIE, Verb.RETURN, Verb.WIPE).contains(verb)) {
+			this.isHostAway = !this.isHostAway;
+		}
+		return new Step(verb, targetOf(verb), verb.isOfHost() ? Lab.NODES.getFirst() : pick(Lab.NODES));
+	}
+
+	private String targetOf(Verb verb) {
+		return switch (verb) {
+			case DEPLOY, ROLLBACK, TASK, RESTORE, MOVE -> pick(PROJECTS);
+			case BAD, RESTART -> pick(List.of("site", "site", "notes"));
+			case PURGE -> pick(List.of("reports", "notes"));
+			case BACKUP -> pick(List.of("", "", "try", "hourly"));
+			case ADVICE -> pick(List.of("0", "1", "2"));
+			case DRAIN, REBOOT, RESET, CUT, DIE -> pick((this.random.nextInt(4) > 0) ? PROJECTS : Lab.NODES);
+			default -> "";
+		};
+	}
+
+	private <T> T pick(List<T> items) {
+		return items.get(this.random.nextInt(items.size()));
+	}
+
+	private static List<Verb> verbs(String names) {
+		return Stream.of(names.split("\\s+", -1)).map((name) -> Step.parse(name).verb()).toList();
+	}
+
+}
