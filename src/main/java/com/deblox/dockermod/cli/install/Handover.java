@@ -64,7 +64,7 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 		String dockermod = "dockermod " + connect(servers);
 		if (!failures.isEmpty()) {
 			failures.forEach(this.command.err()::printNow);
-			say("The cluster runs, but has failed its trial. Fix that, and repeat this command.");
+			say("The cluster runs, but has failed a check. Fix that, and repeat this command.");
 			return ExitStatus.PARTIAL;
 		}
 		if (report.status() == ExitStatus.FAILED) {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "install",
 		description = "Makes a cluster of Debian or Ubuntu servers over ssh, and installs Docker where it is missing. It checks all servers before any change. Repeat it to go on after a failure, to add a server, or to upgrade one server after the other.",
 		exitCodeList = { "0:all servers are well", "1:a server does not fit, or a step failed", "2:wrong usage",
-				"4:the cluster runs, but doctor has found errors, or a trial has failed" },
+				"4:the cluster runs, but doctor has found errors, or a check has failed" },
 		footer = { "",
 				"If the first server is in a cluster, the others join it. The command never restarts a Docker that runs, and never turns a firewall on." })
 public final class InstallCommand implements Callable<Integer> {

@@ -152,7 +152,7 @@ class InstallLabTests {
 						ssh root@host-a mv /srv/mirror.off /srv/mirror
 						says 'eth0*no rule for its port*iptables -I INPUT' $install
 						ssh root@host-a iptables -I INPUT -p tcp -m multiport --dports 80,443 -j ACCEPT
-						says 'Welcome*.bashrc*failed its trial' $install
+						says 'Welcome*.bashrc*failed a check' $install
 						ssh root@host-a sed -i 1d .bashrc
 						says 'is ready' $install
 						says 'second cluster*Nothing was changed' dockermod cluster install --name production root@host-b
