@@ -1,9 +1,6 @@
 package com.deblox.dockermod.life.team;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.lab.Lab;
@@ -80,13 +77,11 @@ final class Hosts {
 	}
 
 	void lose(String host, boolean isCut) {
-		if (!isOneAway()) {
-			this.away = host;
-			this.lastLost = host;
-			this.isCut = isCut;
-			lab.run(isCut ? "cut" : "kill-host", host);
-			awaitMembers(live());
-		}
+		this.away = host;
+		this.lastLost = host;
+		this.isCut = isCut;
+		lab.run(isCut ? "cut" : "kill-host", host);
+		awaitMembers(live());
 	}
 
 	void bringBack(boolean withDisk) {
@@ -129,9 +124,9 @@ final class Hosts {
 			.toList();
 	}
 
-	/** Finds the live host that a step names, by its own name or by a project's. */
-	Optional<String> find(String target) {
-		return Stream.concat(live().stream().filter(target::equals), withDataOf(target).stream()).findFirst();
+	/** Returns the live host with this name or with this project's data, or else any. */
+	String find(String target) {
+		return live().contains(target) ? target : withDataOf(target).stream().findFirst().orElse(live().getLast());
 	}
 
 	/** A container as its daemon lists it. */
@@ -139,7 +134,7 @@ final class Hosts {
 
 		static Replica of(String host, JsonNode row) {
 			return new Replica(host, row.at("/Names/0").asString("/").substring(1), row.path("Id").asString(),
-					row.path("State").asString(), Objects.requireNonNull(row.path("Labels")));
+					row.path("State").asString(), row.path("Labels"));
 		}
 
 		String label(String key) {

@@ -80,7 +80,7 @@ final class Team {
 			case BACKUP -> backUp(step.target(), node, company);
 			case RESTORE -> restore(project(step.target()), node, company);
 			case MOVE -> move(project(step.target()), node, company);
-			case DRAIN -> this.hosts.find(host).map((found) -> drain(found, node, company)).orElse(NOTHING);
+			case DRAIN -> drain(this.hosts.find(host), node, company);
 			case PRUNE -> prune(node);
 			case PURGE -> purge(project(step.target()), node, company);
 			case REVOKE -> revoke(node);
@@ -263,7 +263,7 @@ final class Team {
 	}
 
 	private Dockermod move(TeamProject project, LabNode node, Company company) {
-		List<String> from = this.hosts.find(project.name).stream().toList();
+		List<String> from = this.hosts.withDataOf(project.name);
 		List<String> others = this.hosts.live().stream().filter((host) -> !from.contains(host)).toList();
 		String to = others.contains(node.name()) ? node.name() : others.getFirst();
 		Dockermod result = this.terminal.run(node, "move " + project.options() + " " + to);

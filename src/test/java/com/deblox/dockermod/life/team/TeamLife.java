@@ -134,20 +134,26 @@ final class TeamLife {
 	}
 
 	private void strike(Step step) {
-		Optional<String> host = this.hosts.find(step.target());
-		host.ifPresent((name) -> this.terminal.note(step.verb() + " " + name));
 		switch (step.verb()) {
-			case REBOOT, RESET -> host.ifPresent((name) -> this.hosts.reboot(name, step.verb() == Verb.REBOOT));
-			case CUT, DIE -> host.filter((name) -> !this.hosts.isOneAway()).ifPresent((name) -> {
-				this.lostAt = Instant.now();
-				this.hosts.lose(name, step.verb() == Verb.CUT);
-			});
+			case REBOOT, RESET -> this.hosts.reboot(victimOf(step), step.verb() == Verb.REBOOT);
+			case CUT, DIE -> {
+				if (!this.hosts.isOneAway()) {
+					this.lostAt = Instant.now();
+					this.hosts.lose(victimOf(step), step.verb() == Verb.CUT);
+				}
+			}
 			default -> {
 				String cutOff = this.hosts.cutOff();
 				this.hosts.bringBack(step.verb() == Verb.RETURN);
 				this.rules.runs().addSplit(cutOff, Ledger.Span.since(this.lostAt));
 			}
 		}
+	}
+
+	private String victimOf(Step step) {
+		String host = this.hosts.find(step.target());
+		this.terminal.note(step.verb() + " " + host);
+		return host;
 	}
 
 	/** Without an advice in the last message, the person looks at the problems. */
