@@ -15,6 +15,7 @@ import com.deblox.dockermod.core.networks.NetworkGuardFilter;
 import com.deblox.dockermod.core.networks.NetworkIdFilter;
 import com.deblox.dockermod.core.networks.SubnetFilter;
 import com.deblox.dockermod.core.networks.TakenPorts;
+import com.deblox.dockermod.core.projects.ContainerPruneFilter;
 import com.deblox.dockermod.core.projects.VolumePruneFilter;
 import com.deblox.dockermod.core.recreation.EarlyCheckFilter;
 import com.deblox.dockermod.core.recreation.RecordFilter;
@@ -92,7 +93,8 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * hides their aliases from the daemon, and shows them again in an inspect
  * @param imageTags lets a tag mean the newest image of the cluster
  * @param imagePrunes spares the images of rollbacks and failovers
- * @param volumePrunes spares the volumes of tasks and of recent moves
+ * @param containerPrunes spares the containers that a change has stopped
+ * @param volumePrunes spares the volumes of tasks, of changes and of recent moves
  * @param imageIds gives an image the same id on all hosts
  * @param imageExports reads only the layers that the target of a copy lacks
  * @param networkIds gives a network the same id on all hosts
@@ -107,8 +109,8 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 		HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records,
 		EarlyCheckFilter earlyChecks, LogKeeper logKeeper, LogSearchFilter logSearch, StatsFilter stats,
 		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
-		ImagePruneFilter imagePrunes, VolumePruneFilter volumePrunes, ImageIdFilter imageIds,
-		ImageExportFilter imageExports, NetworkIdFilter networkIds, SubnetFilter subnets,
+		ImagePruneFilter imagePrunes, ContainerPruneFilter containerPrunes, VolumePruneFilter volumePrunes,
+		ImageIdFilter imageIds, ImageExportFilter imageExports, NetworkIdFilter networkIds, SubnetFilter subnets,
 		NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
@@ -116,8 +118,8 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 				this.backups, this.moves, this.compose, this.snapshots, this.recreation, this.files, this.builds,
 				this.index, this.labels, this.ingress, this.rights, this.limits, this.homes, this.failoverFilter,
 				this.fileSupply, this.records, this.earlyChecks, this.logKeeper, this.logSearch, this.stats,
-				this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes, this.volumePrunes,
-				this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
+				this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes, this.containerPrunes,
+				this.volumePrunes, this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

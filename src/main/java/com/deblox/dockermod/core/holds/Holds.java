@@ -9,12 +9,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.index.ContainerEntry;
 
 /**
  * Gives holds to changes. A node writes its hold first, and reads those of the others
@@ -98,6 +103,26 @@ public final class Holds {
 		return changesOf(scope).findAny().isPresent();
 	}
 
+	/** Whether a change of any owner holds a container, or a project of its name. */
+	public boolean isChanging(NodeName host, ContainerView container) {
+		return isChanging(HoldScope.container("", container.name(), host)) || isProjectChanging(container);
+	}
+
+	/** Whether a change of any owner holds a volume, or a project of its name. */
+	public boolean isChanging(NodeName host, VolumeDetails volume) {
+		return isChanging(HoldScope.volume("", volume.name(), host)) || isProjectChanging(volume);
+	}
+
+	public boolean isAnyChanging() {
+		return changes().findAny().isPresent();
+	}
+
+	private boolean isProjectChanging(DockerObject member) {
+		String project = ContainerEntry.indexed(member.label(Labels.PROJECT));
+		return changes().flatMap((hold) -> hold.change().scopes().stream())
+			.anyMatch((scope) -> scope.type() == HoldScope.Type.PROJECT && scope.name().equals(project));
+	}
+
 	public boolean isRestoring(String owner, String project) {
 		return changesOf(owner, project).anyMatch((hold) -> hold.change().kind() == ProjectChange.Kind.RESTORE);
 	}
@@ -107,9 +132,11 @@ public final class Holds {
 	}
 
 	private Stream<HoldRecord> changesOf(HoldScope scope) {
-		return this.store.all()
-			.filter((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
-					&& hold.change().scopes().stream().anyMatch(scope::overlaps));
+		return changes().filter((hold) -> hold.change().scopes().stream().anyMatch(scope::overlaps));
+	}
+
+	private Stream<HoldRecord> changes() {
+		return this.store.all().filter((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent());
 	}
 
 	/** Returns the changes that their nodes have tried to end, in vain so far. */

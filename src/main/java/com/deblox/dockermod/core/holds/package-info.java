@@ -10,7 +10,7 @@
  * others.
  * <p>
  * Both sides of a network split can take a hold. Failovers and the requests of Docker's
- * API take none.
+ * API take none, but a prune spares what is held.
  */
 @ApplicationModule(id = "holds",
 		allowedDependencies = { "client", "docker", "engine", "formats", "index", "labels", "membership", "replication",

@@ -27,15 +27,16 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.holds.Holds;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Prunes this host's volumes, but spares those that tasks need, those that a host has set
- * aside at its return, and the old volumes that moves left in the last day. Docker's
- * filters cannot express that, because {@code label!} spares only a volume with all of
- * its labels. So if a prune would reach such a volume, the node removes the others one by
- * one.
+ * Prunes this host's volumes, but spares those that tasks need or a change holds, those
+ * that a host has set aside at its return, and the old volumes that moves left in the
+ * last day. Docker's filters cannot express that, because {@code label!} spares only a
+ * volume with all of its labels. So if a prune would reach such a volume, the node
+ * removes the others one by one.
  */
 public final class VolumePruneFilter implements EngineFilter {
 
@@ -48,11 +49,14 @@ public final class VolumePruneFilter implements EngineFilter {
 
 	private final ProjectDirectory directory;
 
+	private final Holds holds;
+
 	private final Clock clock;
 
-	VolumePruneFilter(NodeName self, ProjectDirectory directory, Clock clock) {
+	VolumePruneFilter(NodeName self, ProjectDirectory directory, Holds holds, Clock clock) {
 		this.self = self;
 		this.directory = directory;
+		this.holds = holds;
 		this.clock = clock;
 	}
 
@@ -73,6 +77,7 @@ public final class VolumePruneFilter implements EngineFilter {
 		List<VolumeDetails> unused = listUnused(labels, request, client);
 		List<TaskNeeds> tasks = unused.isEmpty() ? List.of() : this.directory.needs((project) -> true);
 		if (!unused.removeIf((volume) -> (!meansOld && isRecentlyMoved(volume)) || volume.hasLabel(Labels.REPLACED)
+				|| this.holds.isChanging(this.self, volume)
 				|| tasks.stream().anyMatch((task) -> task.needsVolume(volume.name(), volume.owner())))) {
 			return next.execute(request);
 		}

@@ -6,7 +6,7 @@
  */
 @ApplicationModule(id = "projects",
 		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels", "tasks", "web",
-				"membership", "index" })
+				"membership", "index", "holds" })
 @NullMarked
 package com.deblox.dockermod.core.projects;
 

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
@@ -32,11 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class MoveFilter implements EngineFilter {
 
-	private static final String PRUNE = "POST /containers/prune";
-
 	private static final Set<String> CHANGES = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart",
 			"POST /containers/{id}/rename", "POST /containers/{id}/update", "POST /containers/{id}/recreate",
-			"POST /containers/{id}/pause", "DELETE /containers/{id}", PRUNE);
+			"POST /containers/{id}/pause", "DELETE /containers/{id}");
 
 	private static final String OWN = "POST /host/move/{id}";
 
@@ -61,7 +58,7 @@ public final class MoveFilter implements EngineFilter {
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		if (CHANGES.contains(request.operation().name())) {
-			MoveJournal journal = findFrozen(request, next);
+			MoveJournal journal = findFrozen(request);
 			return (journal == null) ? next.execute(request) : refuse(journal, request.caller());
 		}
 		try {
@@ -73,7 +70,7 @@ public final class MoveFilter implements EngineFilter {
 		}
 	}
 
-	private @Nullable MoveJournal findFrozen(EngineRequest request, Engine next) {
+	private @Nullable MoveJournal findFrozen(EngineRequest request) {
 		this.services.get().recovery().awaitResumed();
 		return this.services.get()
 			.moves()
@@ -81,20 +78,9 @@ public final class MoveFilter implements EngineFilter {
 			.stream()
 			.map(Move::frozen)
 			.filter((journal) -> journal != null && !journal.request().equals(request.id().value()))
-			.filter((journal) -> request.operation().name().equals(PRUNE) ? couldPrune(request, journal, next)
-					: journal.hasMember(request.path().containerReference()))
+			.filter((journal) -> journal.hasMember(request.path().containerReference()))
 			.findFirst()
 			.orElse(null);
-	}
-
-	/**
-	 * Whether a prune could remove a container of a move. It trusts the owner label,
-	 * because the daemon selects a user's containers by that label.
-	 */
-	private static boolean couldPrune(EngineRequest prune, MoveJournal journal, Engine next) {
-		return prune.caller().isAdmin() || new EngineClient(next, prune.context().privileged()).list()
-			.stream()
-			.anyMatch((row) -> journal.hasMember(row.id()) && prune.caller().owns(row.label(Caller.OWNER)));
 	}
 
 	private EngineResponse refuse(MoveJournal journal, Caller caller) {

@@ -15,6 +15,10 @@ import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.holds.TestHolds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -32,9 +36,11 @@ class VolumePruneFilterTests {
 
 	private final ProjectScene scene = new ProjectScene();
 
+	private final Holds holds = new TestHolds("a").holds;
+
 	@BeforeEach
 	void volumes() {
-		String kept = "{\"Name\":\"kept\",\"Driver\":\"local\"}";
+		String kept = "{\"Name\":\"kept\",\"Driver\":\"local\",\"Labels\":{\"" + Labels.PROJECT + "\":\"shop\"}}";
 		String all = """
 				{"Volumes":[%s, {"Name":"free","Driver":"local","UsageData":{"Size":7}},
 				{"Name":"nfs","Driver":"local","Options":{"type":"nfs"}}, {"Name":"plugin","Driver":"other"},
@@ -73,6 +79,14 @@ class VolumePruneFilterTests {
 	}
 
 	@Test
+	void pruneSparesTheVolumesThatAChangeHolds() {
+		this.holds.take(ProjectChange.of(ProjectChange.Kind.RESTORE, "1", "ann",
+				List.of(HoldScope.project("", "shop", "b"), HoldScope.volume("", "old", new NodeName("a")))));
+		prune("", ALL, 25);
+		assertThat(changes()).containsExactly("DELETE volumes/free");
+	}
+
+	@Test
 	void pruneSparesWhatAJobNeeds() {
 		ProjectId shop = new ProjectId("shop", "", "b");
 		this.scene.deployJob(shop, false);
@@ -94,7 +108,7 @@ class VolumePruneFilterTests {
 		EngineRequest request = EngineRequest.of("POST",
 				DockerPath.parse(version + "/volumes/prune").with("filters", filters), RequestContext.ofNode(),
 				Deadline.in(Duration.ofSeconds(30)));
-		return new VolumePruneFilter(new NodeName("a"), this.scene.directory,
+		return new VolumePruneFilter(new NodeName("a"), this.scene.directory, this.holds,
 				Clock.fixed(MOVE.plus(Duration.ofHours(hoursAfterMove)), ZoneOffset.UTC))
 			.execute(request, this.daemon);
 	}
