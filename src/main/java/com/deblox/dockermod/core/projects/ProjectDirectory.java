@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.projects;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,35 @@ public final class ProjectDirectory {
 	/** Returns an entry for each home of each project, sorted. */
 	public List<ProjectEntry> all() {
 		return select(this.homes.containers().all(), (project) -> true);
+	}
+
+	/**
+	 * As {@link #all}, as users should see them. The records of a home that is gone for
+	 * good reach its heir only with the next change, but they are the heir's already.
+	 */
+	public List<ProjectEntry> allWithHeirs() {
+		return all().stream()
+			.collect(
+					Collectors.groupingBy((entry) -> entry.id().projectName(), LinkedHashMap::new, Collectors.toList()))
+			.values()
+			.stream()
+			.flatMap(this::inherit)
+			.toList();
+	}
+
+	private Stream<ProjectEntry> inherit(List<ProjectEntry> ofProject) {
+		List<ProjectEntry> left = ofProject.stream()
+			.filter((entry) -> entry.isLeft() && isHomeGone(entry.id()))
+			.sorted(ProjectEntry.NEWEST_FIRST)
+			.toList();
+		List<ProjectEntry> present = ofProject.stream().filter((entry) -> !entry.isLeft()).toList();
+		if (left.isEmpty() || present.size() != 1 || present.getFirst().files() != null) {
+			return ofProject.stream();
+		}
+		return ofProject.stream()
+			.filter((entry) -> !left.contains(entry))
+			.map((entry) -> entry.isLeft() ? entry : new ProjectEntry(entry.id(), entry.containers(), entry.volumes(),
+					entry.hasNetworks(), false, left.getFirst().records()));
 	}
 
 	/** Returns the projects of all owners that have a name. */

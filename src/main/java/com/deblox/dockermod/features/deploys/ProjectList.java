@@ -25,7 +25,7 @@ record ProjectList(ProjectDirectory directory, ProjectPlaces places) {
 	 * @param all whether to add those without stored files
 	 */
 	Answer of(boolean all, LastBackups backups, Caller caller) {
-		Map<Boolean, List<Listed>> isOwn = this.directory.all()
+		Map<Boolean, List<Listed>> isOwn = this.directory.allWithHeirs()
 			.stream()
 			.filter((entry) -> caller.owns(entry.id().owner()) && (entry.files() != null || (all && entry.isActive())))
 			.sorted(ProjectEntry.NEWEST_FIRST)

@@ -93,6 +93,16 @@ class ProjectDirectoryTests {
 	}
 
 	@Test
+	void allWithHeirsShowsAProjectOnceWithItsFilesWhenItsHomeIsGivenUp() {
+		this.scene.deployTask(SHOP);
+		this.scene.container("web", SHOP, "b");
+		this.scene.giveUp("a");
+		assertThat(this.directory.all()).hasSize(2);
+		assertThat(this.directory.allWithHeirs()).singleElement()
+			.matches((entry) -> entry.id().node().equals("b") && entry.files() != null && entry.isDeployed());
+	}
+
+	@Test
 	void heirOfJobsThatFailOverIsTheFirstHostOnceTheHomeIsGivenUp() {
 		this.scene.deployJob(SHOP, true);
 		assertThat(this.directory.heirOf(SHOP)).isNull();
