@@ -104,8 +104,11 @@ public final class LostParts {
 	 * separately.
 	 */
 	public Stream<LostPart> missedBy(ProjectName project, NodeName home) {
-		return absent().filter((part) -> part.project().equals(project) && !part.otherHomes().contains(home.value())
-				&& !part.missing().isEmpty());
+		return absentOf(project, home).filter((part) -> !part.missing().isEmpty());
+	}
+
+	private Stream<LostPart> absentOf(ProjectName project, NodeName home) {
+		return absent().filter((part) -> part.project().equals(project) && !part.otherHomes().contains(home.value()));
 	}
 
 	/**
@@ -192,9 +195,11 @@ public final class LostParts {
 	/** Whether the project no longer uses this data of the host. */
 	public boolean isReplaced(LostPart part, LostPart.Data data) {
 		boolean hasGoneOn = part.state() == LostPart.State.REPLACED;
+		// after a removal, this can still be the only copy
 		boolean hasNewUsers = part.containers()
 			.stream()
-			.anyMatch((one) -> one.replaced() && data.services().contains(one.service()));
+			.anyMatch((one) -> one.replaced() && data.services().contains(one.service())
+					&& (!data.missing() || hasSuccessor(part, one)));
 		if (!data.isNamedVolume()) {
 			return hasNewUsers || (hasGoneOn && !data.missing());
 		}
@@ -282,13 +287,16 @@ public final class LostParts {
 
 	/** Notes a successful deploy, which has replaced or dropped some services. */
 	public synchronized void deployed(ProjectName project, NodeName home, Predicate<String> isReplaced) {
-		absent().filter((part) -> part.project().equals(project) && !part.otherHomes().contains(home.value()))
-			.toList()
-			.forEach((part) -> {
-				LostPart next = part.replacing((one) -> isReplaced.test(one.service()) && !part.lacksDataOf(one));
-				decide(part, next.containers().stream().allMatch(LostPart.Container::replaced)
-						? next.in(LostPart.State.REPLACED) : next);
-			});
+		absentOf(project, home).toList().forEach((part) -> {
+			LostPart next = part.replacing((one) -> isReplaced.test(one.service()) && !part.lacksDataOf(one));
+			decide(part, next.containers().stream().allMatch(LostPart.Container::replaced)
+					? next.in(LostPart.State.REPLACED) : next);
+		});
+	}
+
+	/** Notes the removal of a project's containers. Its data is still missed. */
+	public synchronized void removed(ProjectName project, NodeName home) {
+		absentOf(project, home).toList().forEach((part) -> decide(part, part.goneOn((one) -> true)));
 	}
 
 	/**

@@ -23,6 +23,7 @@ import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeCalls;
@@ -47,7 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose, DeployHolds holds,
 		ProjectContainers containers, ProjectPlaces places, ProjectFiles files, FileVolumes volumes,
-		DeployHistory history) {
+		DeployHistory history, LostParts losses) {
 
 	OpenedProject open(ProjectId project, List<String> moreFiles, RequestContext context) {
 		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
@@ -103,7 +104,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 			slot.start(() -> {
 				endSchedules(project);
 				remove(project, UnaryOperator.identity(), context, slot.output());
-				forgetUnfinished(project);
+				keepRemoved(project);
 			});
 			this.history.closeFailures(project);
 			return slot.output();
@@ -111,10 +112,11 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	}
 
 	/**
-	 * No rollback may bring back the containers of a host that returns later, but a
+	 * Neither a host that returns later nor its rollback may bring containers back, but a
 	 * restore still owes the former data.
 	 */
-	void forgetUnfinished(ProjectId project) {
+	void keepRemoved(ProjectId project) {
+		this.losses.removed(project.projectName(), project.home());
 		this.history.unfinished(project)
 			.stream()
 			.filter((left) -> Objects.requireNonNull(left.journal()).data() == null)

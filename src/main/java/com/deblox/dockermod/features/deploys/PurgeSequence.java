@@ -68,7 +68,7 @@ record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces
 		try {
 			plan.records().forEach(this.projects::endSchedules);
 			this.projects.remove(plan.project(), sparingNetworks(plan), context, progress);
-			plan.records().forEach(this.projects::forgetUnfinished);
+			plan.records().forEach(this.projects::keepRemoved);
 			// compose overlooks some one-off containers, and unregistered hosts
 			plan.removed(Kind.CONTAINER)
 				.forEach((item) -> delete(item,

@@ -51,7 +51,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
-			Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK);
+			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -117,7 +117,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
-			case DATA_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA -> this.kind.label() + "/" + this.owner + "/" + this.name;
+			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA ->
+				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
@@ -188,7 +189,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), DUPLICATE_REPLICA("runs a replica twice"),
 
-		DATA_LOST("has lost data with a host"),
+		DATA_LOST("has lost data with a host"), SERVICE_LOST("has lost a service with a host"),
 
 		NOT_SERVING("does not serve"), ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
 		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),

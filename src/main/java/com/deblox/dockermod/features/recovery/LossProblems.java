@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -19,7 +21,8 @@ import com.deblox.dockermod.features.problems.ProblemSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the data that is on a lost host, was lost with one, or has returned with it.
+ * Reports the data that is on a lost host, was lost with one, or has returned with it,
+ * and the services that were lost with it.
  */
 record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, ContainerIndex containers,
 		LastBackups backups, Clock clock) implements ProblemSource {
@@ -60,12 +63,35 @@ record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, C
 	@Override
 	public List<Problem> problems() {
 		return Stream
-			.concat(this.parts.absent()
-				.filter((part) -> !part.name().isEmpty() && !part.missing().isEmpty())
-				.map((part) -> describe(Problem.Kind.DATA_LOST, part, new NodeName(part.node()),
-						LostParts.explain(part) + " (" + describeBackup(part) + ")")),
+			.concat(this.parts.absent().filter((part) -> !part.name().isEmpty()).flatMap(this::ofAbsent),
 					this.parts.all().flatMap(this::ofReturned))
 			.toList();
+	}
+
+	private Stream<Problem> ofAbsent(LostPart part) {
+		NodeName host = new NodeName(part.node());
+		if (!part.missing().isEmpty()) {
+			return Stream.of(describe(Problem.Kind.DATA_LOST, part, host,
+					LostParts.explain(part) + " (" + describeBackup(part) + ")"));
+		}
+		String services = part.containers()
+			.stream()
+			.filter((one) -> one.ran() && !one.replaced() && !hasReplica(part, one.service()))
+			.map(LostPart.Container::service)
+			.distinct()
+			.sorted()
+			.collect(Collectors.joining(", "));
+		return (services.isEmpty() || part.state() != LostPart.State.AWAITED) ? Stream.empty()
+				: Stream.of(describe(Problem.Kind.SERVICE_LOST, part, host,
+						"The project " + part.name() + " has lost the last replicas of " + services + " with " + host
+								+ ". Deploy it again, or give them up with 'dockermod backups create --forget "
+								+ part.project().asArguments() + "'"));
+	}
+
+	private boolean hasReplica(LostPart part, String service) {
+		return this.containers.byProject(part.project().key())
+			.stream()
+			.anyMatch((one) -> service.equals(one.labels().get(Labels.SERVICE)) && !one.has(ReplicaTrait.ONE_OFF));
 	}
 
 	private Stream<Problem> ofReturned(LostPart part) {

@@ -91,6 +91,39 @@ class LossWatchTests {
 		assertThat(this.scene.superseded()).containsExactly("web-2");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void removalRetiresTheContainersOfAHostThatReturnsAndOnlyAPurgeItsData(boolean isPurge) {
+		this.scene.unregister();
+		this.scene.parts.removed(SHOP, A);
+		if (isPurge) {
+			this.scene.parts.giveUp(SHOP);
+		}
+		assertThat(this.scene.parts.missedBy(SHOP, A)).hasSize(isPurge ? 0 : 1);
+		this.scene.bringBack();
+		assertThat(this.scene.superseded()).containsExactly("db-1", "web-2");
+		LostPart part = this.scene.part();
+		assertThat(this.scene.parts.isReplaced(part, part.data().getFirst())).isEqualTo(isPurge);
+		assertThat(this.scene.parts.isReplaced(part, new LostPart.Data("/srv/shop", List.of("db"), !isPurge)))
+			.isEqualTo(isPurge);
+	}
+
+	@Test
+	void serviceThatLosesItsLastReplicaIsAProblemUntilItsProjectIsDeployed() {
+		this.scene.containers.remove(LossScene.id("db-1", "c"));
+		this.scene.resources.removeVolume("shop_data", LossScene.C);
+		this.scene.unregister();
+		assertThat(this.scene.problems.problems()).as("with a replica left").isEmpty();
+		this.scene.containers.remove(LossScene.id("web-1", "a"));
+		assertThat(this.scene.problems.problems()).singleElement()
+			.matches((problem) -> problem.kind() == Problem.Kind.SERVICE_LOST)
+			.extracting(Problem::reason)
+			.asString()
+			.contains("the last replicas of web with c");
+		this.scene.parts.deployed(SHOP, A, (service) -> true);
+		assertThat(this.scene.problems.problems()).isEmpty();
+	}
+
 	@Test
 	void restoreThatIsRolledBackReplacesNothing() {
 		this.scene.unregister();
