@@ -117,7 +117,9 @@ public final class HostRecovery {
 
 	/** Prints the plan, and returns the exit status that it expects. */
 	public int preview() {
-		this.output.say(this.successor + " would take the place of " + this.host
+		this.output.say((this.successor.equals(this.host)
+				? "The new installation of " + this.host + " would get its projects back"
+				: this.successor + " would take the place of " + this.host)
 				+ (this.client.objects().ingressHosts().equals(List.of(this.host)) ? ", and serve the domains." : "."));
 		RecoveryTable table = new RecoveryTable();
 		seriesFor(table).preview(this.plan.backups());
@@ -297,12 +299,14 @@ public final class HostRecovery {
 		if (!serving.isEmpty()) {
 			this.output.say("- Point the DNS records of your domains only at " + String.join(", ", serving) + ".");
 		}
-		this.output.say("- Give another address to the clients that used ports of " + this.host
-				+ ", such as docker contexts and CI.");
 		this.output.say("- If " + this.host
 				+ " made backups, repeat 'dockermod backups setup', so that two servers make them again.");
-		this.output.say("- If " + this.host
-				+ " never returns, 'dockermod cluster remove ADDRESS' on your laptop removes its address from the other servers.");
+		if (!this.client.objects().hosts().contains(this.host)) {
+			this.output.say("- Give another address to the clients that used ports of " + this.host
+					+ ", such as docker contexts and CI.");
+			this.output.say("- If " + this.host
+					+ " never returns, 'dockermod cluster remove ADDRESS' on your laptop removes its address from the other servers.");
+		}
 	}
 
 }
