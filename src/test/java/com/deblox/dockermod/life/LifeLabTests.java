@@ -48,7 +48,7 @@ class LifeLabTests extends LabTests {
 	private static final Logger logger = LoggerFactory.getLogger(LifeLabTests.class);
 
 	private final List<LifeStep> steps = Stream
-		.of(Series.setting("DOCKERMOD_STEPS", "update,backup,restore,move,failover").split(",", -1))
+		.of(LifeSeries.setting("DOCKERMOD_STEPS", "update,backup,restore,move,failover").split(",", -1))
 		.map(LifeStep::of)
 		.sorted()
 		.toList();
@@ -84,12 +84,12 @@ class LifeLabTests extends LabTests {
 
 	@Test
 	void projectsLiveInTheClusterAsOnABareDaemon() throws IOException {
-		long seed = Series.seed();
+		long seed = LifeSeries.seed();
 		logger.warn("DOCKERMOD_SEED={}", seed);
-		String chosen = Series.setting("DOCKERMOD_ROWS", "");
+		String chosen = LifeSeries.setting("DOCKERMOD_ROWS", "");
 		if (chosen.isEmpty()) {
 			Random random = new Random(seed);
-			BooleanSupplier hasTime = Series.timer("DOCKERMOD_MINUTES", "10");
+			BooleanSupplier hasTime = LifeSeries.timer("DOCKERMOD_MINUTES", "10");
 			while (hasTime.getAsBoolean()) {
 				round(LifeProject.deal(random), hasTime);
 			}
@@ -97,7 +97,7 @@ class LifeLabTests extends LabTests {
 		else {
 			round(Stream.of(chosen.split(" ", -1)).map(LifeLabTests::rows).toList(), () -> true);
 		}
-		List<LifeFailure> distinct = new LifeShrinker(this::live, Series.timer("DOCKERMOD_SHRINK_MINUTES", "5"))
+		List<LifeFailure> distinct = new LifeShrinker(this::live, LifeSeries.timer("DOCKERMOD_SHRINK_MINUTES", "5"))
 			.shrink(this.failures);
 		if (!distinct.isEmpty()) {
 			String report = "DOCKERMOD_SEED=" + seed + " has " + distinct.size() + " failures, which are also in "

@@ -85,7 +85,7 @@ final class LifeShrinker {
 		List<LifeRow> suspect = suspect(rows, difference);
 		List<LifeProject> candidates = new ArrayList<>(List.of(new LifeProject(suspect, last),
 				new LifeProject(List.of(), last), new LifeProject(suspect, steps), new LifeProject(rows, last)));
-		Series.withoutParts(rows).forEach((rest) -> candidates.add(new LifeProject(rest, steps)));
+		LifeSeries.withoutParts(rows).forEach((rest) -> candidates.add(new LifeProject(rest, steps)));
 		for (LifeStep step : steps) {
 			if (step != failure.step()) {
 				candidates.add(new LifeProject(rows, steps.stream().filter((other) -> other != step).toList()));

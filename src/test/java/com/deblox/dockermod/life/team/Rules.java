@@ -23,14 +23,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The rules that must hold after each step. A lost row breaks them at once. For all else,
  * the cluster gets time to settle.
  */
-record Rules(Team team, Hosts hosts, Terminal terminal, SiteClient client, DueRuns runs) {
+record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRuns runs) {
 
 	private static final int SETTLING_SECONDS = 150;
 
 	/** A problem that can pass by itself explains an outage only after this time. */
 	private static final Duration PASSING = Duration.ofSeconds(75);
 
-	private static final Set<String> OF_LOST_HOST = Set.of("node-lost", "node-stopped", "data-lost");
+	private static final Set<String> OF_LOST_HOST = Set.of("node-lost", "node-stopped", "data-lost", "service-lost");
 
 	/** These stay while all runs, until somebody acts or a later attempt succeeds. */
 	private static final Set<String> LASTING = Set.of("deploy-failed", "backup-failed", "restore-failed", "job-failed",

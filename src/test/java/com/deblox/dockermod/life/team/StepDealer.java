@@ -2,11 +2,13 @@ package com.deblox.dockermod.life.team;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.life.team.Step.Verb;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the steps of a life. They depend only on the seed. */
 final class StepDealer {
@@ -37,35 +39,42 @@ final class StepDealer {
 		PROJECTS.stream().distinct().forEach((name) -> steps.add(new Step(Verb.DEPLOY, name, dealer.pick(Lab.NODES))));
 		steps.add(new Step(Verb.BACKUP, "", dealer.pick(Lab.NODES)));
 		while (steps.size() < count) {
-			Step step = dealer.next(true);
-			steps.add((dealer.random.nextInt(3) > 0) ? step
-					: step.with(dealer.random.nextInt(10), dealer.next(!step.verb().isOfHost())));
+			Step step = dealer.next(null);
+			steps.add(dealer.random.nextBoolean() ? step : step.with(dealer.random.nextInt(15), dealer.next(step)));
 		}
 		return steps;
 	}
 
-	private Step next(boolean mayBeOfHost) {
+	/**
+	 * Draws a step. Faults lie where two steps meet, so one that overlaps another is more
+	 * often a fault, and aims at the same project.
+	 */
+	private Step next(@Nullable Step running) {
 		Verb verb;
 		do {
 			int share = this.random.nextInt(10);
-			verb = pick(this.isHostAway ? ((share < 6) ? AFTER_LOSS : DAILY) : ((share < 3) ? FAULTS : DAILY));
+			verb = pick(this.isHostAway ? ((share < 7) ? AFTER_LOSS : DAILY)
+					: ((share < ((running != null) ? 6 : 1)) ? FAULTS : DAILY));
 		}
-		while (verb.isOfHost() && !mayBeOfHost);
+		while (verb.isOfHost() && running != null && running.verb().isOfHost());
 		if (List.of(Verb.CUT, Verb.DIE, Verb.RETURN, Verb.WIPE).contains(verb)) {
 			this.isHostAway = !this.isHostAway;
 		}
-		return new Step(verb, targetOf(verb), verb.isOfHost() ? Lab.NODES.getFirst() : pick(Lab.NODES));
+		List<String> targets = targetsOf(verb);
+		boolean meets = running != null && targets.contains(running.target()) && this.random.nextInt(4) > 0;
+		return new Step(verb, meets ? Objects.requireNonNull(running).target() : pick(targets),
+				verb.isOfHost() ? Lab.NODES.getFirst() : pick(Lab.NODES));
 	}
 
-	private String targetOf(Verb verb) {
+	private static List<String> targetsOf(Verb verb) {
 		return switch (verb) {
-			case DEPLOY, ROLLBACK, TASK, RESTORE, MOVE -> pick(PROJECTS);
-			case BAD, RESTART -> pick(List.of("site", "site", "notes"));
-			case PURGE -> pick(List.of("reports", "notes"));
-			case BACKUP -> pick(List.of("", "", "try", "hourly"));
-			case ADVICE -> pick(List.of("0", "1", "2"));
-			case DRAIN, REBOOT, RESET, CUT, DIE -> pick((this.random.nextInt(4) > 0) ? PROJECTS : Lab.NODES);
-			default -> "";
+			case DEPLOY, ROLLBACK, TASK, RESTORE, MOVE -> PROJECTS;
+			case BAD, RESTART -> List.of("site", "site", "notes");
+			case PURGE -> List.of("reports", "notes");
+			case BACKUP -> List.of("", "", "try", "hourly");
+			case ADVICE -> List.of("0", "1", "2");
+			case DRAIN, REBOOT, RESET, CUT, DIE -> List.of("site", "site", "reports", "notes", "node1", "node2");
+			default -> List.of("");
 		};
 	}
 

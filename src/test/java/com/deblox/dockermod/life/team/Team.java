@@ -105,10 +105,19 @@ final class Team {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+		boolean canRollBack = isBad && company != Company.HOST && !this.hosts.isOneAway()
+				&& hasOnlyGoodReplicas(project);
 		Dockermod result = this.terminal.run(asOwner(project, node),
 				"deploy --from-checkout --pull missing --max-wait 90 --project-directory " + checkout);
 		assertThat(isBad && result.status() == 0).as("a version that cannot run was deployed").isFalse();
+		assertThat(canRollBack && result.status() == 4).as("the rollback has failed on healthy hosts: " + result)
+			.isFalse();
 		return changed(project, Set.of(version), result, company);
+	}
+
+	private boolean hasOnlyGoodReplicas(TeamProject project) {
+		List<Replica> replicas = this.hosts.replicasOf(project.name);
+		return !replicas.isEmpty() && replicas.stream().noneMatch((one) -> one.label("version").equals("bad"));
 	}
 
 	private Dockermod rollBack(TeamProject project, LabNode node, Company company) {

@@ -55,7 +55,7 @@ final class TeamLife {
 		this.terminal = terminal;
 		this.team = new Team(this.hosts, terminal);
 		this.rules = new Rules(this.team, this.hosts, terminal,
-				new SiteClient(this.team.project("site"), this.hosts, terminal),
+				new RowWriter(this.team.project("site"), this.hosts, terminal),
 				new DueRuns(this.team.project("reports")));
 	}
 
@@ -63,7 +63,7 @@ final class TeamLife {
 	Optional<Failure> live(List<Step> steps) {
 		Hosts.renew();
 		MoveLab.withRepository(this.terminal.folder(), "restic init");
-		try (SiteClient client = this.rules.client()) {
+		try (RowWriter client = this.rules.client()) {
 			client.start();
 			for (Step step : steps) {
 				logger.warn("Step {}: {}", ++this.taken, step);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import com.deblox.dockermod.lab.Lab;
-import com.deblox.dockermod.life.Series;
+import com.deblox.dockermod.life.LifeSeries;
 import com.deblox.dockermod.life.team.TeamLife.Failure;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,14 +64,14 @@ class TeamLifeLabTests {
 
 	@Test
 	void randomLivesKeepTheRules() {
-		String chosen = Series.setting("DOCKERMOD_STEPS", "");
+		String chosen = LifeSeries.setting("DOCKERMOD_STEPS", "");
 		if (!chosen.isEmpty()) {
 			assertThat(live("replay", Step.parseAll(chosen))).isEmpty();
 			return;
 		}
 		List<String> failures = new ArrayList<>();
-		BooleanSupplier hasTime = Series.timer("DOCKERMOD_MINUTES", "10");
-		for (long seed = Series.seed(); hasTime.getAsBoolean(); seed++) {
+		BooleanSupplier hasTime = LifeSeries.timer("DOCKERMOD_MINUTES", "10");
+		for (long seed = LifeSeries.seed(); hasTime.getAsBoolean(); seed++) {
 			String name = "DOCKERMOD_SEED=" + seed;
 			logger.warn("{}", name);
 			live(Long.toString(seed), StepDealer.deal(seed, STEPS)).map(this::shrink)
@@ -84,15 +84,15 @@ class TeamLifeLabTests {
 	@ParameterizedTest(name = "{0}")
 	@CsvFileSource(resources = "/life/stories.txt", delimiter = '|')
 	void storyKeepsTheRules(String name, String steps) {
-		assumeTrue(name.matches(Series.setting("DOCKERMOD_STORIES", ".*")));
+		assumeTrue(name.matches(LifeSeries.setting("DOCKERMOD_STORIES", ".*")));
 		assertThat(live(name, Step.parseAll(steps))).isEmpty();
 	}
 
 	private Failure shrink(Failure failure) {
-		BooleanSupplier hasTime = Series.timer("DOCKERMOD_SHRINK_MINUTES", "5");
+		BooleanSupplier hasTime = LifeSeries.timer("DOCKERMOD_SHRINK_MINUTES", "5");
 		Failure smallest = failure;
 		while (true) {
-			Optional<Failure> smaller = Series.withoutParts(smallest.steps())
+			Optional<Failure> smaller = LifeSeries.withoutParts(smallest.steps())
 				.stream()
 				.takeWhile((fewer) -> hasTime.getAsBoolean())
 				.flatMap((fewer) -> live("smaller", fewer).stream())

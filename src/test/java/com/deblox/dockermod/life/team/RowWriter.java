@@ -17,7 +17,7 @@ import com.deblox.dockermod.lab.LabTests;
  * Writes numbered rows all the time, from each replica of the site in turn, to whatever
  * has the name {@code db} there.
  */
-final class SiteClient implements AutoCloseable {
+final class RowWriter implements AutoCloseable {
 
 	private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
@@ -34,7 +34,7 @@ final class SiteClient implements AutoCloseable {
 
 	private int number;
 
-	SiteClient(TeamProject site, Hosts hosts, Terminal terminal) {
+	RowWriter(TeamProject site, Hosts hosts, Terminal terminal) {
 		this.site = site;
 		this.hosts = hosts;
 		this.terminal = terminal;

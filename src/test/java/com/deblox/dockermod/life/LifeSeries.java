@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** The settings and the shrinking that the random series share. */
-public final class Series {
+public final class LifeSeries {
 
-	private Series() {
+	private LifeSeries() {
 	}
 
 	public static long seed() {
