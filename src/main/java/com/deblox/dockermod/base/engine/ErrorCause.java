@@ -17,6 +17,9 @@ public enum ErrorCause {
 
 	FULL_DISK,
 
+	/** Another node or a daemon has got the request, and its answer is missing. */
+	UNKNOWN_RESULT,
+
 	/** None of the others. A daemon or an older node sends no cause at all. */
 	OTHER;
 

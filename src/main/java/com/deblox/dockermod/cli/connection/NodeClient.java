@@ -224,7 +224,10 @@ public final class NodeClient implements AutoCloseable {
 		EngineResponse response = send(request, headers);
 		if (response.isError()) {
 			try (response) {
-				throw refused(response).withHttpStatus(response.status());
+				// the status 1 would promise that nothing has changed
+				boolean mayHaveChanged = !request.isRead() && ErrorCause.UNKNOWN_RESULT.isOf(response);
+				throw (mayHaveChanged ? new CommandException(ExitStatus.NO_NODE, message(response)) : refused(response))
+					.withHttpStatus(response.status());
 			}
 		}
 		return response;

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCause;
 import jakarta.servlet.http.HttpServletResponse;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,6 +35,9 @@ public final class ErrorWriter {
 		requireUnsent(response, failure);
 		response.resetBuffer();
 		addRetryAfter(response, failure);
+		if (failure.errorCode().mayHaveHappened()) {
+			response.setHeader(ErrorCause.HEADER, ErrorCause.UNKNOWN_RESULT.name());
+		}
 		send(response, failure.errorCode().status(), failure.getMessage());
 	}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -129,6 +130,17 @@ class MoveCommandTests {
 		this.node.error("/cluster/moves", 409, "{\"error\": \"node2 has files in /srv/shop\"}");
 		assertThat(move("shop")).isEqualTo(new CommandResult(1, "", "node2 has files in /srv/shop\n"));
 		assertThat(this.node.requests).hasSize(1);
+	}
+
+	@Test
+	void moveWhenItsHostIsLostDuringTheRequestSaysThatItMayHaveBegun() {
+		this.node.on("/cluster/moves", (exchange) -> {
+			exchange.getResponseHeaders().add(ErrorCause.HEADER, ErrorCause.UNKNOWN_RESULT.name());
+			FakeNode.answer(exchange, 502, "{\"error\": \"node2 was lost\"}");
+		});
+		CommandResult result = move("shop");
+		assertThat(result.status()).isEqualTo(3);
+		assertThat(result.err()).contains("node2 was lost", "shows whether the move has begun");
 	}
 
 	@Test
