@@ -79,7 +79,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 		}
 		assertThat(replicas.stream().filter((one) -> one.runs("db"))).as("the databases").hasSizeLessThan(2);
 		Instant start = Instant.now();
-		Optional<List<String>> rows = this.team.read(project);
+		Optional<List<String>> rows = new RowReader(this.hosts, this.terminal).read(project);
 		if (rows.isPresent()) {
 			checkRows(project, rows.get(), start, node);
 			checkReplicas(project, replicas, hasWaited);

@@ -8,14 +8,12 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.life.team.Hosts.Replica;
@@ -40,20 +38,23 @@ final class Team {
 
 	final Queue<String> revokedTokens = new ConcurrentLinkedQueue<>();
 
-	/** The complete backups by their ids, the oldest first. */
-	private final Map<String, Backup> backups = new LinkedHashMap<>();
-
 	private final AtomicInteger numbers = new AtomicInteger();
 
 	private final Hosts hosts;
 
 	private final Terminal terminal;
 
+	private final KnownBackups backups;
+
+	private final RowReader reader;
+
 	private volatile String userToken = "";
 
 	Team(Hosts hosts, Terminal terminal) {
 		this.hosts = hosts;
 		this.terminal = terminal;
+		this.backups = new KnownBackups(hosts, terminal);
+		this.reader = new RowReader(hosts, terminal);
 	}
 
 	TeamProject project(String name) {
@@ -175,7 +176,7 @@ final class Team {
 	private Dockermod backUp(String variant, LabNode node, Company company) {
 		Instant start = Instant.now();
 		Dockermod result = this.terminal.run(node, "backups run" + (variant.isEmpty() ? "" : " --" + variant));
-		List<String> saved = readBackups(Ledger.Span.since(start));
+		List<String> saved = this.backups.read(Ledger.Span.since(start));
 		if (result.status() == 0 && company == Company.NONE) {
 			this.projects.stream()
 				.filter((one) -> one.existence != Existence.UNCLEAR && !(variant.equals("hourly") && one.isOfUser()))
@@ -185,36 +186,8 @@ final class Team {
 		return result;
 	}
 
-	/** Notes the new complete backups, and returns their projects. */
-	private List<String> readBackups(Ledger.Span span) {
-		Dockermod list = this.terminal.look(this.hosts.via("node1"), "backups --format",
-				List.of("{{.ID}} {{.Name}} {{.Result}}"));
-		assertThat(list.status()).as(list.toString()).isZero();
-		synchronized (this.backups) {
-			List<Backup> listed = list.lines()
-				.stream()
-				.map((line) -> line.split(" ", 3))
-				.filter((row) -> row[2].equals("complete"))
-				.map((row) -> this.backups.getOrDefault(row[0], new Backup(row[0], row[1], span)))
-				.toList();
-			this.backups.clear();
-			listed.forEach((one) -> this.backups.put(one.id(), one));
-			return listed.stream().filter((one) -> one.made().equals(span)).map(Backup::project).toList();
-		}
-	}
-
-	private Stream<Backup> lastBackupOf(TeamProject project) {
-		synchronized (this.backups) {
-			return List.copyOf(this.backups.values())
-				.reversed()
-				.stream()
-				.filter((one) -> one.project().equals(project.key()))
-				.limit(1);
-		}
-	}
-
 	private Dockermod restore(TeamProject project, LabNode node, Company company) {
-		Backup backup = lastBackupOf(project).findFirst().orElse(null);
+		KnownBackups.Backup backup = this.backups.lastOf(project).findFirst().orElse(null);
 		if (backup == null) {
 			return NOTHING;
 		}
@@ -226,7 +199,8 @@ final class Team {
 		changed(project, Set.of(), result, company);
 		if (result.status() == 0 && company == Company.NONE) {
 			List<String> later = project.ledger.within(new Ledger.Span(backup.made().end(), start));
-			assertThat(read(project).orElseThrow()).as("the rows after a restore").noneMatch(later::contains);
+			assertThat(this.reader.read(project).orElseThrow()).as("the rows after a restore")
+				.noneMatch(later::contains);
 		}
 		return result;
 	}
@@ -243,7 +217,7 @@ final class Team {
 		Map<TeamProject, Instant> lost = new LinkedHashMap<>();
 		this.projects.stream()
 			.filter((one) -> company == Company.HOST || this.hosts.withDataOf(one.name).isEmpty())
-			.forEach((one) -> lastBackupOf(one).forEach((backup) -> lost.put(one, backup.made().start())));
+			.forEach((one) -> this.backups.lastOf(one).forEach((backup) -> lost.put(one, backup.made().start())));
 		Dockermod result = this.terminal.run(node, "nodes recover " + host + " --yes");
 		for (TeamProject project : this.projects) {
 			if (result.out().contains("Restoring the project " + project.key())) {
@@ -256,7 +230,7 @@ final class Team {
 			lost.keySet()
 				.stream()
 				.filter((one) -> result.out().contains(one.key()))
-				.forEach((one) -> assertThat(read(one)).as(one.name + " after its recovery").isPresent());
+				.forEach((one) -> assertThat(this.reader.read(one)).as(one.name + " after its recovery").isPresent());
 		}
 		return result;
 	}
@@ -275,7 +249,8 @@ final class Team {
 		List<String> from = this.hosts.withDataOf(project.name);
 		List<String> others = this.hosts.live().stream().filter((host) -> !from.contains(host)).toList();
 		String to = others.contains(node.name()) ? node.name() : others.getFirst();
-		Dockermod result = this.terminal.run(node, "move " + project.options() + " " + to);
+		Dockermod result = this.terminal.run(node,
+				"move " + project.options() + " " + to + (from.isEmpty() ? "" : " --from " + from.getFirst()));
 		if (result.status() == 0 && company == Company.NONE && !from.isEmpty()) {
 			assertThat(this.hosts.withDataOf(project.name)).as("the hosts of the moved data").containsExactly(to);
 		}
@@ -329,48 +304,11 @@ final class Team {
 		return project.isOfUser() ? new LabNode(node.name(), node.uri(), this.userToken) : node;
 	}
 
-	/** Reads the rows of a project as its application does, if that answers. */
-	Optional<List<String>> read(TeamProject project) {
-		LabNode node = this.hosts.via("node1");
-		if (project.replicas() == 0) {
-			// a task would create the volume, or wait for a lost host
-			return Optional.of(project)
-				.filter((one) -> !this.hosts.withDataOf(one.name).isEmpty() || !this.hosts.isOneAway())
-				.map((one) -> this.terminal.look(node, "run -T " + one.options() + " task", one.read()))
-				.filter((answer) -> hasAnswered(answer.status(), answer.err()))
-				.map(Dockermod::lines);
-		}
-		List<Docker> answers = this.hosts.replicasOf(project.name)
-			.stream()
-			.filter((one) -> one.runs("web"))
-			.map((one) -> this.terminal.exec(node, one.id(),
-					Stream
-						.concat(Stream.of("sh", "-c", "timeout 5 wget -qO /dev/null web && exec \"$@\"", "sh"),
-								project.read().stream())
-						.toList()))
-			.toList();
-		return answers.stream()
-			.findFirst()
-			.filter((first) -> answers.stream().allMatch((answer) -> hasAnswered(answer.exit(), answer.output())))
-			.map((answer) -> answer.output().lines().toList());
-	}
-
-	private boolean hasAnswered(int status, String output) {
-		if (status != 0) {
-			this.terminal.note("a read has the status " + status + ": " + output);
-		}
-		return status == 0;
-	}
-
 	/** What happens beside a step. */
 	enum Company {
 
 		NONE, HOST, COMMAND
 
-	}
-
-	/** A complete backup, and the run that has made it. */
-	private record Backup(String id, String project, Ledger.Span made) {
 	}
 
 }
