@@ -68,7 +68,7 @@ public final class ComposeRuns {
 		catch (RuntimeException | Error ex) {
 			// end the run even after an Error, or its project would stay busy forever
 			logger.warn("Compose did not run to its end [{}]", context.id(), ex);
-			return new DeployFailure("Compose did not run to its end: " + ex.getMessage());
+			return DeployFailure.unfinished(ex);
 		}
 	}
 

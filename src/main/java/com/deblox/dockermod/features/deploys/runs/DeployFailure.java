@@ -49,6 +49,13 @@ public final class DeployFailure extends EngineException {
 		return new DeployFailure(message, true, waiting, List.of());
 	}
 
+	/** Describes a run that has broken off anywhere, as when its node is stopped. */
+	static DeployFailure unfinished(Throwable cause) {
+		return partial("The change has broken off, so 'dockermod ps -a' shows which containers run. "
+				+ "The node finishes a deploy or rolls it back as soon as it can. The cause: " + cause.getMessage(),
+				List.of());
+	}
+
 	/** Describes a failure that leaves the new version running. */
 	public static DeployFailure afterSuccess(@Nullable String reason, ProjectId project, List<String> waiting) {
 		return partial(reason + "\nApart from that, the new version of " + project.name() + " runs.", waiting);

@@ -58,7 +58,9 @@ class ComposeRunsTests {
 		RunOutput run = this.runs.reserve(project, ADA, () -> isReleased.set(true)).start(() -> {
 			throw new StackOverflowError("too deep");
 		});
-		assertThatExceptionOfType(DeployFailure.class).isThrownBy(run::await).withMessageEndingWith("too deep");
+		assertThatExceptionOfType(DeployFailure.class).isThrownBy(run::await)
+			.withMessageEndingWith("too deep")
+			.matches(DeployFailure::isPartial, "promises no rollback");
 		assertThat(isReleased).isTrue();
 	}
 
