@@ -133,7 +133,7 @@ public final class ContainerUpdater {
 	UpdatePlan plan(List<UpdateTarget> targets, ObjectNode change, @Nullable String registryAuth,
 			RequestContext context, UpdatePlan.Around around) {
 		return new UpdatePlan(targets, this.holds,
-				new ProjectUpdate.Order(this, this.targets, this.lifecycle, change, registryAuth, context, around));
+				new UpdateOrder(this, this.targets, this.lifecycle, change, registryAuth, context, around));
 	}
 
 	/**

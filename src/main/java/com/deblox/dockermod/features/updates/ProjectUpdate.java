@@ -18,7 +18,6 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
@@ -41,7 +40,7 @@ final class ProjectUpdate {
 
 	private static final int NO_CONTENT = 204;
 
-	private final Order order;
+	private final UpdateOrder order;
 
 	private final Project project;
 
@@ -68,7 +67,7 @@ final class ProjectUpdate {
 
 	private boolean hasChanged;
 
-	private ProjectUpdate(Order order, List<ContainerDetails> containers, Map<String, UpdateTarget> targets) {
+	private ProjectUpdate(UpdateOrder order, List<ContainerDetails> containers, Map<String, UpdateTarget> targets) {
 		this.order = order;
 		this.project = new Project(containers);
 		this.targets = targets;
@@ -79,7 +78,7 @@ final class ProjectUpdate {
 	 * that project from the list.
 	 * @param isOneOfSeveral whether the client has chosen several containers
 	 */
-	static ProjectUpdate take(List<UpdateTarget> left, Order order, boolean isOneOfSeveral) {
+	static ProjectUpdate take(List<UpdateTarget> left, UpdateOrder order, boolean isOneOfSeveral) {
 		UpdateTarget first = left.getFirst();
 		Map<String, UpdateTarget> targets = new HashMap<>();
 		List<ContainerDetails> containers = new ArrayList<>();
@@ -393,22 +392,8 @@ final class ProjectUpdate {
 		return client(container).find(container.name());
 	}
 
-	/** Returns a client that holds even an administrator to the owner's limits. */
 	private EngineClient client(ContainerDetails container) {
-		EngineClient client = new EngineClient(
-				(request) -> this.order.targets().cluster().execute(request.withNode(target(container).node())),
-				this.order.context());
-		return this.order.context().caller().isAdmin() ? client.asNode() : client;
-	}
-
-	/**
-	 * A client's request for an update, and the services that carry it out.
-	 *
-	 * @param login the credentials for the pulls, or {@code null} for those of this host
-	 */
-	record Order(ContainerUpdater updater, UpdateTargets targets, Lifecycle lifecycle, ObjectNode change,
-			@Nullable String login, RequestContext context, UpdatePlan.Around around) {
-
+		return this.order.clientOn(target(container).node());
 	}
 
 }

@@ -32,7 +32,7 @@ final class UpdatePlan implements AutoCloseable {
 
 	private @Nullable Hold hold;
 
-	UpdatePlan(List<UpdateTarget> targets, UpdateHolds holds, ProjectUpdate.Order order) {
+	UpdatePlan(List<UpdateTarget> targets, UpdateHolds holds, UpdateOrder order) {
 		List<UpdateTarget> left = new ArrayList<>(targets);
 		while (!left.isEmpty()) {
 			ProjectUpdate project = ProjectUpdate.take(left, order, targets.size() > 1);

@@ -122,7 +122,7 @@ class PreStopTests {
 			this.events.add(call.<UpdateTarget>getArgument(0).name() + " " + call.getArgument(1));
 			return NodeResponse.Answered.of(EngineResponse.json(NODE, 201, Map.of("Id", "new")));
 		});
-		ProjectUpdate.Order order = new ProjectUpdate.Order(updater, targets,
+		UpdateOrder order = new UpdateOrder(updater, targets,
 				new Lifecycle((container) -> HOOKS, new NoTraffic(), new NoTraffic()),
 				JsonMapper.shared().createObjectNode(), null, RequestContext.ofNode(), (target, step) -> step.get());
 		ProjectUpdate.take(new ArrayList<>(project.keySet()), order, true)
