@@ -191,14 +191,14 @@ final class Team {
 		if (backup == null) {
 			return NOTHING;
 		}
-		Instant start = Instant.now();
+		Ledger.Span sinceBackup = Ledger.Span.since(backup.made().end());
 		Dockermod result = this.terminal.run(node, "backups restore " + project.key() + " --at latest --replace");
 		if (result.status() != 1) {
 			giveUp(project, backup.made().start(), result.status() == 0 && company == Company.NONE);
 		}
 		changed(project, Set.of(), result, company);
 		if (result.status() == 0 && company == Company.NONE) {
-			List<String> later = project.ledger.within(new Ledger.Span(backup.made().end(), start));
+			List<String> later = project.ledger.within(sinceBackup);
 			assertThat(this.reader.read(project).orElseThrow()).as("the rows after a restore")
 				.noneMatch(later::contains);
 		}
