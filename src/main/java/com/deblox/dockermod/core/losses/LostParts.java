@@ -164,6 +164,13 @@ public final class LostParts {
 			});
 	}
 
+	/** Whether any host has a replica of a service of the project. */
+	public boolean hasReplica(LostPart part, String service) {
+		return this.containers.byProject(part.project().key())
+			.stream()
+			.anyMatch((one) -> service.equals(one.labels().get(Labels.SERVICE)) && !one.has(ReplicaTrait.ONE_OFF));
+	}
+
 	/** Whether another host has a volume of this name. */
 	public boolean hasSuccessor(LostPart part, LostPart.Data data) {
 		Set<NodeName> returning = returningWith(part);

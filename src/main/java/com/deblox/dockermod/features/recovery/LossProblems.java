@@ -8,9 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -76,7 +74,7 @@ record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, C
 		}
 		String services = part.containers()
 			.stream()
-			.filter((one) -> one.ran() && !one.replaced() && !hasReplica(part, one.service()))
+			.filter((one) -> one.ran() && !one.replaced() && !this.parts.hasReplica(part, one.service()))
 			.map(LostPart.Container::service)
 			.distinct()
 			.sorted()
@@ -86,12 +84,6 @@ record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, C
 						"The project " + part.name() + " has lost the last replicas of " + services + " with " + host
 								+ ". Deploy it again, or give them up with 'dockermod backups create --forget "
 								+ part.project().asArguments() + "'"));
-	}
-
-	private boolean hasReplica(LostPart part, String service) {
-		return this.containers.byProject(part.project().key())
-			.stream()
-			.anyMatch((one) -> service.equals(one.labels().get(Labels.SERVICE)) && !one.has(ReplicaTrait.ONE_OFF));
 	}
 
 	private Stream<Problem> ofReturned(LostPart part) {

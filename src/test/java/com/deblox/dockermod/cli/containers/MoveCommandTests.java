@@ -138,7 +138,7 @@ class MoveCommandTests {
 			exchange.getResponseHeaders().add(ErrorCause.HEADER, ErrorCause.UNKNOWN_RESULT.name());
 			FakeNode.answer(exchange, 502, "{\"error\": \"node2 was lost\"}");
 		});
-		CommandResult result = move("shop");
+		CommandResult result = move("shop", "--json");
 		assertThat(result.status()).isEqualTo(3);
 		assertThat(result.err()).contains("node2 was lost", "shows whether the move has begun");
 	}
