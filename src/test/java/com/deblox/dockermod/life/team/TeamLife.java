@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Plays steps on new hosts, and checks the {@link Rules} after each. At the end, the team
- * mends what the problems name, and then there must be none.
+ * fixes what the problems name, and then there must be none.
  */
 final class TeamLife {
 
@@ -69,7 +69,7 @@ final class TeamLife {
 				logger.warn("Step {}: {}", ++this.taken, step);
 				play(step);
 			}
-			mend();
+			fixProblems();
 			return Optional.empty();
 		}
 		catch (AssertionError | RuntimeException ex) {
@@ -188,8 +188,8 @@ final class TeamLife {
 		}
 	}
 
-	private void mend() {
-		logger.warn("The team mends what is left");
+	private void fixProblems() {
+		logger.warn("The team fixes what is left");
 		LabNode node = LabTests.node1;
 		if (this.hosts.isOneAway()) {
 			play(Step.parse("return"));
