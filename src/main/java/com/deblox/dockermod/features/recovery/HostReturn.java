@@ -6,12 +6,14 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -69,9 +71,7 @@ final class HostReturn {
 			.filter((part) -> !isRetired(part))
 			.forEach((part) -> attempt(part, () -> this.retirement.stop(part)));
 		own.forEach((part) -> attempt(part, () -> settle(part, self.name())));
-		open.stream()
-			.filter((part) -> !own.contains(part) && hasOnlyNewDaemonId(part, self))
-			.forEach((part) -> this.parts.observe(part, part.in(LostPart.State.RETURNED)));
+		open.stream().filter((part) -> hasOnlyNewDaemonId(part, self)).forEach((part) -> end(part, self.name()));
 	}
 
 	private void attempt(LostPart part, Runnable step) {
@@ -100,9 +100,20 @@ final class HostReturn {
 		}
 		else if (!this.retired.computeIfAbsent(part, (same) -> now).plus(SETTLING).isAfter(now)
 				&& !this.parts.competes(part)) {
+			end(part, self);
+		}
+	}
+
+	/** Waits for the index, which says whether the project is still at home here. */
+	private void end(LostPart part, NodeName self) {
+		if (find(self).anyMatch(Node::isTracked)) {
 			takeRecordsBack(part, self);
 			this.parts.observe(part, part.in(LostPart.State.RETURNED));
 		}
+	}
+
+	private Stream<Node> find(NodeName node) {
+		return Stream.ofNullable(this.retirement.hosts().nodes().find(node));
 	}
 
 	/**
@@ -124,10 +135,12 @@ final class HostReturn {
 
 	/**
 	 * Whether this host still has the containers, as a clone has after it got an id of
-	 * its own.
+	 * its own. A starting node can know its containers before its daemon's id.
 	 */
 	private boolean hasOnlyNewDaemonId(LostPart part, DataHost self) {
 		return part.node().equals(self.name().value())
+				&& find(self.name())
+					.anyMatch((node) -> node.engine() != null && !node.engine().id().equals(part.daemon()))
 				&& part.containers().stream().noneMatch(LostPart.Container::replaced)
 				&& part.containers()
 					.stream()

@@ -28,6 +28,7 @@ import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 
@@ -63,8 +64,10 @@ final class LossScene {
 
 	final ResourceIndex resources = IndexFixtures.resourceIndex(this.volumes);
 
+	final StoredProjects stored = mock();
+
 	final ProjectDirectory directory = new ProjectDirectory(new ProjectHomes(this.nodes, this.index, this.resources),
-			mock());
+			this.stored);
 
 	final LostParts parts;
 
@@ -97,7 +100,11 @@ final class LossScene {
 	}
 
 	void see(String node, NodeState state) {
-		this.known.put(new NodeName(node), FakeCluster.node(node, state));
+		see(FakeCluster.node(node, state));
+	}
+
+	void see(Node node) {
+		this.known.put(node.name(), node);
 	}
 
 	void bringBack() {
