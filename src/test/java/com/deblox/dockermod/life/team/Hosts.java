@@ -1,5 +1,6 @@
 package com.deblox.dockermod.life.team;
 
+import java.time.Instant;
 import java.util.List;
 
 import com.deblox.dockermod.base.labels.Labels;
@@ -13,20 +14,22 @@ import static com.deblox.dockermod.lab.LabTests.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The faults of the hosts, and what their daemons have. At most one host is away, and
+ * The faults of the hosts, and what their daemons have. At most one host is lost, and
  * another one can reboot meanwhile.
  */
 final class Hosts {
 
 	static final String POSTGRES = lab.registry() + "/postgres:17-alpine";
 
-	private volatile String away = "";
+	private volatile String lost = "";
 
 	private volatile String rebooting = "";
 
 	private volatile String lastLost = "";
 
 	private volatile boolean isCut;
+
+	private volatile Instant lostAt = Instant.MAX;
 
 	/** Gives all hosts empty disks, so that nothing of an earlier life is left. */
 	static void renew() {
@@ -44,7 +47,7 @@ final class Hosts {
 	}
 
 	List<String> live() {
-		return Lab.NODES.stream().filter((host) -> !host.equals(this.away) && !host.equals(this.rebooting)).toList();
+		return Lab.NODES.stream().filter((host) -> !host.equals(this.lost) && !host.equals(this.rebooting)).toList();
 	}
 
 	/** Returns this node, or else the next one that is up. */
@@ -52,17 +55,21 @@ final class Hosts {
 		return live().contains(wish) ? lab.node(wish) : via(MoveLab.after(wish));
 	}
 
-	boolean isOneAway() {
-		return !this.away.isEmpty();
+	boolean isOneLost() {
+		return !this.lost.isEmpty();
 	}
 
 	String lastLost() {
 		return this.lastLost;
 	}
 
+	Instant lostAt() {
+		return this.lostAt;
+	}
+
 	/** Returns the host that runs on without the others, or an empty string. */
 	String cutOff() {
-		return this.isCut ? this.away : "";
+		return this.isCut ? this.lost : "";
 	}
 
 	void reboot(String host, boolean isOrderly) {
@@ -77,7 +84,8 @@ final class Hosts {
 	}
 
 	void lose(String host, boolean isCut) {
-		this.away = host;
+		this.lostAt = Instant.now();
+		this.lost = host;
 		this.lastLost = host;
 		this.isCut = isCut;
 		lab.run(isCut ? "cut" : "kill-host", host);
@@ -85,15 +93,15 @@ final class Hosts {
 	}
 
 	void bringBack(boolean withDisk) {
-		if (!isOneAway()) {
+		if (!isOneLost()) {
 			return;
 		}
 		if (!withDisk) {
-			lab.run("wipe-host", this.away);
+			lab.run("wipe-host", this.lost);
 		}
-		lab.run((withDisk && this.isCut) ? "heal" : "start-host", this.away);
+		lab.run((withDisk && this.isCut) ? "heal" : "start-host", this.lost);
 		awaitMembers(Lab.NODES);
-		this.away = "";
+		this.lost = "";
 	}
 
 	private static void awaitMembers(List<String> members) {

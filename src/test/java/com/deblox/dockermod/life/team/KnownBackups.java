@@ -36,15 +36,15 @@ final class KnownBackups {
 				.findFirst()
 				.orElse(new Backup(row[0], row[1], run)))
 			.toList();
-		return this.all.stream().filter((one) -> one.made().equals(run)).map(Backup::project).toList();
+		return this.all.stream().filter((one) -> one.run().equals(run)).map(Backup::project).toList();
 	}
 
 	Stream<Backup> lastOf(TeamProject project) {
 		return this.all.reversed().stream().filter((one) -> one.project().equals(project.key())).limit(1);
 	}
 
-	/** A backup, and the time of the run that has made it. */
-	record Backup(String id, String project, Ledger.Span made) {
+	/** A backup, and the time of the run that has created it. */
+	record Backup(String id, String project, Ledger.Span run) {
 	}
 
 }

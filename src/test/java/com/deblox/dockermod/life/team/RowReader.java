@@ -17,7 +17,7 @@ record RowReader(Hosts hosts, Terminal terminal) {
 		if (project.replicas() == 0) {
 			// a task would create the volume, or wait for a lost host
 			return Optional.of(project)
-				.filter((one) -> !this.hosts.withDataOf(one.name).isEmpty() || !this.hosts.isOneAway())
+				.filter((one) -> !this.hosts.withDataOf(one.name).isEmpty() || !this.hosts.isOneLost())
 				.map((one) -> this.terminal.look(node, "run -T " + one.options() + " task", one.read()))
 				.filter((answer) -> hasAnswered(answer.status(), answer.err()))
 				.map(Dockermod::lines);

@@ -41,7 +41,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 		Instant start = Instant.now();
 		eventually(() -> {
 			checkNothingMoves(node);
-			boolean isWell = !this.hosts.isOneAway();
+			boolean isWell = !this.hosts.isOneLost();
 			for (TeamProject project : this.team.projects) {
 				isWell &= check(project, node, Instant.now().isAfter(start.plus(PASSING)));
 			}
@@ -63,7 +63,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 	/** A change goes on if its command has lost the connection. */
 	private void checkNothingMoves(LabNode node) {
 		assertThat(node.send("GET", "/cluster/losses").json().findValuesAsString("state")).doesNotContain("returning");
-		if (!this.hosts.isOneAway()) {
+		if (!this.hosts.isOneLost()) {
 			assertThat(node.send("GET", "/cluster/moves").json().findValuesAsString("state")).doesNotContain("running");
 		}
 	}
@@ -79,7 +79,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 		}
 		assertThat(replicas.stream().filter((one) -> one.runs("db"))).as("the databases").hasSizeLessThan(2);
 		Instant start = Instant.now();
-		Optional<List<String>> rows = new RowReader(this.hosts, this.terminal).read(project);
+		Optional<List<String>> rows = this.team.reader.read(project);
 		if (rows.isPresent()) {
 			checkRows(project, rows.get(), start, node);
 			checkReplicas(project, replicas, hasWaited);
@@ -115,7 +115,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 		List<Replica> running = replicas.stream().filter((one) -> one.runs("web")).toList();
 		assertThat(running).as("the replicas of " + project.name)
 			.allMatch((one) -> versions.isEmpty() || versions.contains(one.label("version")), "has " + versions);
-		if (!this.hosts.isOneAway() || !hasWaited) {
+		if (!this.hosts.isOneLost() || !hasWaited) {
 			assertThat(running).as("the replicas of " + project.name).hasSizeLessThanOrEqualTo(project.replicas());
 			assertThat(replicas).as("the containers of " + project.name)
 				.allMatch((one) -> one.state().equals("running") && one.name().matches("\\w+-\\w+-\\d+"));
@@ -139,7 +139,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 						(project.existence == Existence.NO) ? 0L : 1L);
 			Dockermod status = this.terminal.look(node, "status " + project.options(), List.of());
 			assertThat(status.status()).as("%s beside %s", status, list)
-				.isIn((listed == 0) ? List.of(1) : this.hosts.isOneAway() ? List.of(0, 4) : List.of(0));
+				.isIn((listed == 0) ? List.of(1) : this.hosts.isOneLost() ? List.of(0, 4) : List.of(0));
 		}
 	}
 
@@ -167,9 +167,22 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 							Stream.of(project.name + " has data on " + this.hosts.withDataOf(project.name)),
 							this.hosts.replicasOf(project.name)
 								.stream()
-								.filter((one) -> !(this.hosts.isOneAway() && project.failsOver && !one.runs("db")))
+								.filter((one) -> !(this.hosts.isOneLost() && project.failsOver && !one.runs("db")))
 								.map(Replica::toString))))
 			.sorted()
+			.toList();
+	}
+
+	/** Describes what only a command adds, and neither a failover nor a reboot. */
+	List<String> versionsAndData() {
+		return this.team.projects.stream()
+			.filter((project) -> project.replicas() > 0)
+			.flatMap((project) -> Stream
+				.concat(this.hosts.withDataOf(project.name).stream(),
+						this.hosts.replicasOf(project.name)
+							.stream()
+							.map((one) -> one.label("version") + one.label("release")))
+				.map((one) -> project.name + " " + one))
 			.toList();
 	}
 

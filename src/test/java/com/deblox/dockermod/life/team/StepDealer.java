@@ -27,7 +27,7 @@ final class StepDealer {
 
 	private final Random random;
 
-	private boolean isHostAway;
+	private boolean isHostLost;
 
 	private StepDealer(Random random) {
 		this.random = random;
@@ -53,12 +53,12 @@ final class StepDealer {
 		Verb verb;
 		do {
 			int share = this.random.nextInt(10);
-			verb = pick(this.isHostAway ? ((share < 7) ? AFTER_LOSS : DAILY)
+			verb = pick(this.isHostLost ? ((share < 7) ? AFTER_LOSS : DAILY)
 					: ((share < ((running != null) ? 6 : 1)) ? FAULTS : DAILY));
 		}
 		while (verb.isOfHost() && running != null && running.verb().isOfHost());
 		if (List.of(Verb.CUT, Verb.DIE, Verb.RETURN, Verb.WIPE).contains(verb)) {
-			this.isHostAway = !this.isHostAway;
+			this.isHostLost = !this.isHostLost;
 		}
 		List<String> targets = targetsOf(verb);
 		boolean meets = running != null && targets.contains(running.target()) && this.random.nextInt(4) > 0;

@@ -38,6 +38,8 @@ final class Team {
 
 	final Queue<String> revokedTokens = new ConcurrentLinkedQueue<>();
 
+	final RowReader reader;
+
 	private final AtomicInteger numbers = new AtomicInteger();
 
 	private final Hosts hosts;
@@ -45,8 +47,6 @@ final class Team {
 	private final Terminal terminal;
 
 	private final KnownBackups backups;
-
-	private final RowReader reader;
 
 	private volatile String userToken = "";
 
@@ -106,7 +106,7 @@ final class Team {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		boolean canRollBack = isBad && company != Company.HOST && !this.hosts.isOneAway()
+		boolean canRollBack = isBad && company != Company.HOST && !this.hosts.isOneLost()
 				&& hasOnlyGoodReplicas(project);
 		Dockermod result = this.terminal.run(asOwner(project, node),
 				"deploy --from-checkout --pull missing --max-wait 90 --project-directory " + checkout);
@@ -191,10 +191,10 @@ final class Team {
 		if (backup == null) {
 			return NOTHING;
 		}
-		Ledger.Span sinceBackup = Ledger.Span.since(backup.made().end());
+		Ledger.Span sinceBackup = Ledger.Span.since(backup.run().end());
 		Dockermod result = this.terminal.run(node, "backups restore " + project.key() + " --at latest --replace");
 		if (result.status() != 1) {
-			giveUp(project, backup.made().start(), result.status() == 0 && company == Company.NONE);
+			giveUp(project, backup.run().start(), result.status() == 0 && company == Company.NONE);
 		}
 		changed(project, Set.of(), result, company);
 		if (result.status() == 0 && company == Company.NONE) {
@@ -217,7 +217,7 @@ final class Team {
 		Map<TeamProject, Instant> lost = new LinkedHashMap<>();
 		this.projects.stream()
 			.filter((one) -> company == Company.HOST || this.hosts.withDataOf(one.name).isEmpty())
-			.forEach((one) -> this.backups.lastOf(one).forEach((backup) -> lost.put(one, backup.made().start())));
+			.forEach((one) -> this.backups.lastOf(one).forEach((backup) -> lost.put(one, backup.run().start())));
 		Dockermod result = this.terminal.run(node, "nodes recover " + host + " --yes");
 		for (TeamProject project : this.projects) {
 			if (result.out().contains("Restoring the project " + project.key())) {

@@ -47,8 +47,6 @@ final class TeamLife {
 
 	private volatile String lastMessage = "";
 
-	private volatile Instant lostAt = Instant.MAX;
-
 	private int taken;
 
 	TeamLife(Terminal terminal) {
@@ -91,23 +89,34 @@ final class TeamLife {
 	private void play(Step step) {
 		this.terminal.note("=== " + step);
 		Step other = step.overlapping();
-		if (other == null) {
-			List<String> before = this.rules.state();
+		if (other != null) {
+			takeBoth(List.of(step, other));
+		}
+		else {
+			List<String> before = step.verb().isOfHost() ? List.of() : this.rules.state();
 			if (take(step, Company.NONE).status() == 1) {
 				this.rules
 					.eventually(() -> assertThat(this.rules.state()).as("the state after a refusal").isEqualTo(before));
 			}
 		}
-		else {
-			LabTests.atOnce(2, (index) -> {
-				Thread.sleep(Duration.ofSeconds((long) index * step.delay()));
-				Step beside = (index == 0) ? other : step;
-				return take((index == 0) ? step : other, beside.verb().isOfHost() ? Company.HOST : Company.COMMAND);
-			});
-		}
 		LabNode node = this.hosts.via(Lab.NODES.get(this.taken % Lab.NODES.size()));
 		putHostsBackInUse(node);
 		this.rules.check(node);
+	}
+
+	private void takeBoth(List<Step> steps) {
+		boolean wasWhole = !this.hosts.isOneLost();
+		List<String> before = this.rules.versionsAndData();
+		List<Boolean> addsNothing = LabTests.atOnce(2, (index) -> {
+			Step step = steps.get(index);
+			Thread.sleep(Duration.ofSeconds((long) index * steps.getFirst().delay()));
+			Company company = steps.get(1 - index).verb().isOfHost() ? Company.HOST : Company.COMMAND;
+			return take(step, company).status() == 1 || step.verb().isOfHost();
+		});
+		if (wasWhole && !addsNothing.contains(false)) {
+			this.rules.eventually(() -> assertThat(this.rules.versionsAndData()).as("what is left after a refusal")
+				.isSubsetOf(before));
+		}
 	}
 
 	private Dockermod take(Step step, Company company) {
@@ -137,15 +146,14 @@ final class TeamLife {
 		switch (step.verb()) {
 			case REBOOT, RESET -> this.hosts.reboot(victimOf(step), step.verb() == Verb.REBOOT);
 			case CUT, DIE -> {
-				if (!this.hosts.isOneAway()) {
-					this.lostAt = Instant.now();
+				if (!this.hosts.isOneLost()) {
 					this.hosts.lose(victimOf(step), step.verb() == Verb.CUT);
 				}
 			}
 			default -> {
 				String cutOff = this.hosts.cutOff();
 				this.hosts.bringBack(step.verb() == Verb.RETURN);
-				this.rules.runs().addSplit(cutOff, Ledger.Span.since(this.lostAt));
+				this.rules.runs().addSplit(cutOff, Ledger.Span.since(this.hosts.lostAt()));
 			}
 		}
 	}
@@ -191,7 +199,7 @@ final class TeamLife {
 	private void fixProblems() {
 		logger.warn("The team fixes what is left");
 		LabNode node = LabTests.node1;
-		if (this.hosts.isOneAway()) {
+		if (this.hosts.isOneLost()) {
 			play(Step.parse("return"));
 		}
 		problems("data-lost").map((one) -> one.path("dockerInstance").asString())

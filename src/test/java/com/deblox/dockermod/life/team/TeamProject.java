@@ -29,10 +29,10 @@ final class TeamProject {
 			  db:
 			    image: IMAGE
 			    restart: unless-stopped
-			    environment: {POSTGRES_PASSWORD: test, PGUSER: postgres, RELEASE: THIRD}
+			    environment: {POSTGRES_PASSWORD: test, PGUSER: postgres}
 			    volumes: ['data:/var/lib/postgresql/data']
 			    healthcheck: {test: pg_isready -h 127.0.0.1, interval: 4s, start_period: 3m}
-			    labels: {dockermod.backup: postgres}
+			    labels: {release: THIRD, dockermod.backup: postgres}
 			  web:
 			    <<: *client
 			    SERVES
