@@ -7,8 +7,9 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.SshServer;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -36,10 +37,11 @@ class LaptopUpgradeLabTests extends AbstractUpgradeLabTests {
 	@TempDir
 	private Path home;
 
-	@Test
-	void oldCommandAndOldContextsDeployAndOpenAConsole() throws IOException, InterruptedException {
+	@ParameterizedTest
+	@MethodSource("releasesThatJoin")
+	void oldCommandAndOldContextsDeployAndOpenAConsole(String release) throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
-		install(build("37198ba8"));
+		install(build(release));
 		SshServer sshd = SshServer.start("node3", SshServer.createKey(this.home));
 		try {
 			onLaptop(

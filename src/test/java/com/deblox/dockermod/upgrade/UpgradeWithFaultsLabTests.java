@@ -5,11 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import com.deblox.dockermod.cluster.discovery.OldestRelease;
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
-import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,12 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("release-upgrade")
 class UpgradeWithFaultsLabTests extends AbstractFeatureUpgradeLabTests {
 
-	static List<String> releases() throws IOException {
-		return List.of(OldestRelease.NAME, Released.latest());
-	}
-
 	@ParameterizedTest
-	@MethodSource("releases")
+	@MethodSource("releasesThatJoin")
 	void upgradeWhenHostsAreLostAndANodeRollsBackKeepsEveryFeatureAndAllData(String release)
 			throws IOException, InterruptedException {
 		Path old = build(release);

@@ -7,6 +7,7 @@ import java.util.List;
 import com.deblox.dockermod.docs.Page;
 import com.deblox.dockermod.docs.PageRun;
 import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,42 @@ class InstallLabTests {
 						dockermod --node ssh://admin@host-c context production
 						docker --context production version
 						""");
+	}
+
+	@Test
+	void serversOfTheLatestReleaseKeepTheirSiteTheirNightlyBackupAndTheContext() throws Exception {
+		String release = Lab.execute(List.of("script/build-commit", "--package", Released.latest())).strip();
+		this.lab.run("servers", "3");
+		run(Page.read(Path.of("docs/upgrade.md")), List.of(fence(2, FUNCTIONS + "release=" + release + "\n"
+				+ """
+						old() { java -jar $release/dockermod.jar "$@"; }
+						servers='root@host-a root@host-b admin@host-c'
+						old cluster install --name production --ingress --package $release/*.deb $servers
+						mkdir ~/hello && cd ~/hello
+						cat >compose.yaml <<'END'
+						services: {web: {image: nginx, scale: 3, labels: {dockermod.domain: hello.example.com}}}
+						networks: {default: {labels: {dockermod.placement: spread}}}
+						END
+						old --context production deploy
+						curl --retry 8 --retry-all-errors https://hello.example.com
+						ssh root@host-a 'dockermod backups setup /srv/backups && systemctl start dockermod-nightly'
+						(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
+						  for host in host-a host-b host-c; do
+						    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
+						  done
+						  sleep 0.2
+						done >~/requests 2>&1) &
+						dockermod cluster install $servers
+						touch ~/upgraded && wait
+						sort ~/requests | uniq -c
+						[[ $(sort -u ~/requests) == 200 ]]
+						version=$(dpkg-deb --field ~/dockermod/target/*.deb Version)
+						[[ $(old --context production nodes --format '{{.State}} {{.Version}}' | grep -cF "up $version") == 3 ]]
+						ssh root@host-a 'systemctl is-active dockermod-nightly.timer && systemctl start dockermod-nightly'
+						[[ $(ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs) == 'complete complete' ]]
+						dockermod --context production deploy
+						dockermod --context production problems
+						""")));
 	}
 
 	@Test

@@ -9,8 +9,9 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -30,15 +31,18 @@ class NightlyUpgradeLabTests extends AbstractUpgradeLabTests {
 		lab.engines().forEach((engine) -> engine.delete("/images/shop-web?force=1"));
 	}
 
-	@Test
-	void clusterComesBackFromTheNightsBeforeAndAfterTheUpgrade() throws IOException, InterruptedException {
+	@ParameterizedTest
+	@MethodSource("releasesThatJoin")
+	void clusterComesBackFromTheNightsBeforeAndAfterTheUpgrade(String release)
+			throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
-		Path old = build("37198ba8");
+		Path old = build(release);
 		install(old);
 		lab.run("ingress");
 		String oldCommand = "dockermod() { " + System.getProperty("java.home")
 				+ "/bin/java -XX:TieredStopAtLevel=1 -jar " + old + "/dockermod.jar \"$@\"; }\n";
-		String build = FireDrill.BUILD.replace("certificates domains-ca", "domains authority");
+		String build = release.equals("37198ba8")
+				? FireDrill.BUILD.replace("certificates domains-ca", "domains authority") : FireDrill.BUILD;
 		assertThat(shell(oldCommand + "FIRST=node1 SECOND=node3 PINNED=node3\n" + build + """
 				docker exec wiki-db-1 sh -c 'echo monday >/data/day'
 				RESTIC_PASSWORD=test dockermod backups setup repository --try --keep-weeks 12 --directory .
