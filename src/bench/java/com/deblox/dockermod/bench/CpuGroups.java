@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Sibling cgroups of version 1 that share the CPUs as systemd's units and
- * containers do in {@code system.slice}. Together, they outweigh the rest of the machine.
+ * Sibling cgroups of version 1 that share the CPUs as systemd's units and containers do
+ * in {@code system.slice}. Together, they outweigh the rest of the machine.
  */
 final class CpuGroups implements AutoCloseable {
 

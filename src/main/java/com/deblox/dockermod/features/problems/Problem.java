@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.CompactFields;
 import com.deblox.dockermod.cluster.membership.HostNotice;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
@@ -55,6 +56,10 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
+	}
+
+	public static Problem ofLoss(Node node, String reason) {
+		return of(node.leaving() ? Kind.NODE_STOPPED : Kind.NODE_LOST, node.name(), node.since(), reason);
 	}
 
 	/** Two hosts can have one name, so the address tells which one does not serve. */

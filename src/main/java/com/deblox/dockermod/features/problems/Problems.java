@@ -87,8 +87,7 @@ public final class Problems {
 	private void addOwn(Node node, List<Problem> all) {
 		Instant asOf = node.trackedAsOf(this.clock.instant());
 		if (node.isLost()) {
-			all.add(Problem.of(node.leaving() ? Kind.NODE_STOPPED : Kind.NODE_LOST, node.name(), node.since(),
-					this.others.explainLoss(node.name())));
+			all.add(Problem.ofLoss(node, this.others.explainLoss(node.name())));
 		}
 		else if (node.state() == NodeState.ENGINE_DOWN) {
 			all.add(Problem.of(Kind.ENGINE_DOWN, node.name(), node.since(), ""));

@@ -4,10 +4,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.losses.LostPart;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reports the data that is on a lost host, was lost with one, or has returned with it,
  * and the services that were lost with it.
  */
-record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, ContainerIndex containers,
+record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex resources, ContainerIndex containers,
 		LastBackups backups, Clock clock) implements ProblemSource {
 
 	private static final int MOST_NAMED = 10;
@@ -61,9 +64,23 @@ record LossProblems(LostParts parts, LossWatch watch, ResourceIndex resources, C
 	@Override
 	public List<Problem> problems() {
 		return Stream
-			.concat(this.parts.absent().filter((part) -> !part.name().isEmpty()).flatMap(this::ofAbsent),
+			.of(this.nodes.allKnown().stream().flatMap(this::ofUnregistered),
+					this.parts.absent().filter((part) -> !part.name().isEmpty()).flatMap(this::ofAbsent),
 					this.parts.all().flatMap(this::ofReturned))
+			.flatMap(Function.identity())
 			.toList();
+	}
+
+	/**
+	 * A host that was unregistered before its loss is forgotten only minutes later. Its
+	 * projects miss it meanwhile.
+	 */
+	private Stream<Problem> ofUnregistered(Node host) {
+		boolean isMissed = host.isLost() && !host.registered() && this.watch.partsOf(host.name())
+			.stream()
+			.anyMatch((part) -> !part.name().isEmpty()
+					&& (!part.data().isEmpty() || part.containers().stream().anyMatch(LostPart.Container::ran)));
+		return isMissed ? Stream.of(Problem.ofLoss(host, explainLoss(host.name()))) : Stream.empty();
 	}
 
 	private Stream<Problem> ofAbsent(LostPart part) {

@@ -93,7 +93,8 @@ final class LossScene {
 		this.watch = new LossWatch(this.nodes,
 				new HostInventory(this.directory, this.index, this.resources, mock(), placement), this.parts,
 				this.holds, mock());
-		this.problems = new LossProblems(this.parts, this.watch, this.resources, this.index, this.backups, clock);
+		this.problems = new LossProblems(this.nodes, this.parts, this.watch, this.resources, this.index, this.backups,
+				clock);
 		List.of("a", "b").forEach((name) -> see(name, NodeState.UP));
 		replica("web-1", "a", "c");
 		bringBack();

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.recovery;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -12,8 +13,10 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.NodeFixtures;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.problems.Problem;
 import org.junit.jupiter.api.Test;
@@ -49,6 +52,16 @@ class LossWatchTests {
 		this.scene.bringBack();
 		assertThat(this.scene.watch.run()).isTrue();
 		assertThat(this.scene.parts.all()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "c,true", "b,false" })
+	void hostThatIsLostAfterItsUnregisterIsAProblemIfItHasPartsOfAProject(String host, boolean isProblem) {
+		this.scene.see(NodeFixtures.node(new NodeName(host), NodeState.LOST, Instant.EPOCH, false, false, "", Map.of(),
+				FakeCluster.node(host, NodeState.LOST).engine()));
+		this.scene.watch.run();
+		assertThat(this.scene.problems.problems()).hasSize(isProblem ? 1 : 0)
+			.allMatch((one) -> one.kind() == Problem.Kind.NODE_LOST && one.reason().contains("the data of shop"));
 	}
 
 	@ParameterizedTest
