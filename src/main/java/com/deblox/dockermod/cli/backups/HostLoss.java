@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -60,7 +62,25 @@ public record HostLoss(String host, JsonNode json) {
 	}
 
 	List<Part> parts() {
-		return this.json.path("parts").valueStream().map(Part::new).filter(Part::isAwaited).toList();
+		return all().filter(Part::isAwaited).toList();
+	}
+
+	/**
+	 * Returns a part as it is now, because a replica can have failed over since the plan.
+	 * @throws CommandException if its host is back, where the project runs in a version
+	 * that can be newer than its backup
+	 */
+	Part refresh(Part planned) {
+		Predicate<Part> isSame = (one) -> one.subject().equals(planned.subject());
+		if (all().filter(isSame).allMatch((one) -> CliJson.text(one.json(), "state").equals("returning"))) {
+			throw new CommandException(ExitStatus.FAILED, "It was not restored, because " + this.host
+					+ " has returned with it: check that with 'dockermod problems'");
+		}
+		return parts().stream().filter(isSame).findFirst().orElse(planned);
+	}
+
+	private Stream<Part> all() {
+		return this.json.path("parts").valueStream().map(Part::new);
 	}
 
 	/** Names the data that only the host has, and the way back. */

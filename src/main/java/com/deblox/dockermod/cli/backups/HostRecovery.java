@@ -219,14 +219,8 @@ public final class HostRecovery {
 
 	private NightlyClient.Restored upload(BackupContents contents, List<String> shared) {
 		StoredBackup backup = contents.backup();
-		HostLoss.Part planned = Objects.requireNonNull(this.plan.restores().get(backup));
-		// a replica can have failed over meanwhile
 		HostLoss.Part part = HostLoss.read(this.command.node(), this.host)
-			.parts()
-			.stream()
-			.filter((one) -> one.subject().equals(planned.subject()))
-			.findFirst()
-			.orElse(planned);
+			.refresh(Objects.requireNonNull(this.plan.restores().get(backup)));
 		this.output.say("Restoring " + backup.describe() + " …");
 		if (contents.isToStart() && part.is("hasHome")) {
 			return this.client.fill(this.repository.open(backup));

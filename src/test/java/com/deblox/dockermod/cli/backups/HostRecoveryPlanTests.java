@@ -12,6 +12,7 @@ import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -55,6 +56,15 @@ class HostRecoveryPlanTests {
 		assertThat(plan.elsewhere().keySet()).map(BackupSubject::name).containsExactly(left.split(" ", -1));
 		assertThat(plan.missing()).isEmpty();
 		assertThat(plan.backups()).hasSize(left.contains("shop") ? 0 : 1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "[]", "[{\"project\": \"shop\", \"state\": \"returning\"}]" })
+	void plannedRestoreIsRefusedOnceItsHostHasReturned(String parts) {
+		HostLoss.Part planned = this.loss.parts().getFirst();
+		assertThat(this.loss.refresh(planned)).isEqualTo(planned);
+		HostLoss later = new HostLoss("b", CliJson.read("{\"parts\": " + parts + "}"));
+		assertThatThrownBy(() -> later.refresh(planned)).hasMessageContaining("b has returned");
 	}
 
 	private HostRecoveryPlan plan(List<String> skipped) {
