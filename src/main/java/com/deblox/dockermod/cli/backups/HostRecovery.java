@@ -218,9 +218,22 @@ public final class HostRecovery {
 	}
 
 	private NightlyClient.Restored upload(BackupContents contents, List<String> shared) {
+		HostLoss.Part planned = Objects.requireNonNull(this.plan.restores().get(contents.backup()));
+		HostLoss.Part part = HostLoss.read(this.command.node(), this.host).refresh(planned);
+		try {
+			return upload(contents, shared, part);
+		}
+		catch (CommandException ex) {
+			if (ex.status() == ExitStatus.FAILED) {
+				// a refusal would advise removing the volumes of a host that is just back
+				HostLoss.read(this.command.node(), this.host).refresh(planned);
+			}
+			throw ex;
+		}
+	}
+
+	private NightlyClient.Restored upload(BackupContents contents, List<String> shared, HostLoss.Part part) {
 		StoredBackup backup = contents.backup();
-		HostLoss.Part part = HostLoss.read(this.command.node(), this.host)
-			.refresh(Objects.requireNonNull(this.plan.restores().get(backup)));
 		this.output.say("Restoring " + backup.describe() + " …");
 		if (contents.isToStart() && part.is("hasHome")) {
 			return this.client.fill(this.repository.open(backup));
