@@ -288,7 +288,7 @@ public final class HostRecovery {
 					advice + " To use this repository all the same, add --at now"));
 		this.plan.skipped().forEach((one) -> note(table, one, Result.LEFT_OUT, ""));
 		table.print(this.output);
-		this.plan.describe(this.command.environment().clock().instant()).forEach(this.output::say);
+		this.plan.describe(table, this.command.environment().clock().instant()).forEach(this.output::say);
 		this.passedOver.values().forEach(this.output::warning);
 		return table.status();
 	}

@@ -127,9 +127,9 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 		return backups;
 	}
 
-	/** Says how old each backup is, and which deploy it takes back. */
-	List<String> describe(Instant now) {
-		return this.restores.entrySet().stream().map((one) -> {
+	/** Says how old each backup that comes back is, and which deploy it takes back. */
+	List<String> describe(RecoveryTable table, Instant now) {
+		return this.restores.entrySet().stream().filter((one) -> table.hasDataOf(one.getKey())).map((one) -> {
 			StoredBackup backup = one.getKey();
 			Instant deployed = TextFormat.instant(one.getValue().json().path("deployed"));
 			return "The backup of " + backup.subject().fullName() + " is "

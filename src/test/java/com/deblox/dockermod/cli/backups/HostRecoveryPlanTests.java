@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
+import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,15 @@ class HostRecoveryPlanTests {
 		assertThat(this.loss.refresh(planned)).isEqualTo(planned);
 		HostLoss later = new HostLoss("b", CliJson.read("{\"parts\": " + parts + "}"));
 		assertThatThrownBy(() -> later.refresh(planned)).hasMessageContaining("b has returned");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "PLANNED, 1", "RESTORED, 1", "WOULD_FAIL, 0", "FAILED, 0" })
+	void describeNamesLostWritesOnlyForABackupThatComesBack(Result result, int lines) {
+		RecoveryTable table = new RecoveryTable();
+		table.put(this.backups.getFirst().subject(), new Row("", "", result, ""));
+		assertThat(plan(List.of()).describe(table, NOON.plusSeconds(3600))).hasSize(lines)
+			.allMatch((line) -> line.contains("lacks what was written since"));
 	}
 
 	private HostRecoveryPlan plan(List<String> skipped) {
