@@ -97,7 +97,11 @@ class InstallLabTests {
 						version=$(dpkg-deb --field ~/dockermod/target/*.deb Version)
 						[[ $(old --context production nodes --format '{{.State}} {{.Version}}' | grep -cF "up $version") == 3 ]]
 						ssh root@host-a 'systemctl is-active dockermod-nightly.timer && systemctl start dockermod-nightly'
-						[[ $(ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs) == 'complete complete' ]]
+						results() { ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs; }
+						# The unit skips what was saved in the last 30 minutes, also by the release.
+						[[ $(results) == complete ]]
+						ssh root@host-a dockermod backups run
+						[[ $(results) == 'complete complete' ]]
 						dockermod --context production deploy
 						dockermod --context production problems
 						""")));
