@@ -38,9 +38,9 @@ record Predecessor(CreateOrder order, LocalityFilter.Index index, PlacementPrope
 		if (name == null || replaced == null || !this.index.isKnown(replaced.node())) {
 			return null;
 		}
-		boolean isTied = (this.home != null && !isOfEndedProject(replaced)) || hasFilesOf(replaced)
-				|| this.index.containers().wasSharedBy(name, replaced.node());
-		return isTied ? replaced : null;
+		boolean belongsThere = (this.home != null) ? !isOfEndedProject(replaced)
+				: this.index.containers().wasSharedBy(name, replaced.node());
+		return (belongsThere || hasFilesOf(replaced)) ? replaced : null;
 	}
 
 	/**

@@ -266,6 +266,18 @@ class LocalityFilterTests {
 		assertThat(replacing("shop-cache-2", SHOP)).as("after compose down").containsExactly(RoutingCluster.A);
 	}
 
+	/** The index can learn of a deploy's two renames in either order. */
+	@Test
+	void candidatesWhenAnEndedProjectHadOneNameOnTwoHostsAreItsHome() {
+		Map<String, String> labels = Map.of("com.docker.compose.project", "shop", "dockermod.home", "a");
+		container("1", "a", "shop-proxy-1", labels, "shop_default");
+		container("2", "c", "shop-api-1", labels, "shop_default");
+		container("3", "b", "shop-api-1", labels, "shop_default");
+		this.cluster.containers.remove("2");
+		this.cluster.containers.remove("3");
+		assertThat(replacing("shop-api-1", SHOP)).containsExactly(RoutingCluster.A);
+	}
+
 	@Test
 	void candidatesWhenTheNodeOfTheFilesIsDrainingNameIt() {
 		this.cluster.nodeA.pool.drain("a");
