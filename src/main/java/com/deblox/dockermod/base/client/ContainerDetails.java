@@ -109,6 +109,11 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 		return state().path("Health").path("Status").asString("");
 	}
 
+	/** Returns the number of health checks that have failed in a row. */
+	public int failingStreak() {
+		return state().path("Health").path("FailingStreak").asInt(0);
+	}
+
 	public String hostname() {
 		return config().path("Hostname").asString("");
 	}

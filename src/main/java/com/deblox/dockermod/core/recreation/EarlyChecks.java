@@ -101,7 +101,7 @@ public record EarlyChecks(ContainerDetails container) {
 		}
 		List<Result> latest = results().reversed().stream().limit(retries()).toList();
 		int earlier = retries() - 1;
-		if (latest.isEmpty() || this.container.state().at("/Health/FailingStreak").asInt(0) < earlier) {
+		if (latest.isEmpty() || this.container.failingStreak() < earlier) {
 			return false;
 		}
 		double waits = startPeriod() + earlier * (double) time("Interval");

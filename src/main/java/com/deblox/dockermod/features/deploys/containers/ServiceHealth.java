@@ -174,7 +174,8 @@ public final class ServiceHealth {
 		progress.print(row.name(), waiting);
 		StartupCheck.Failure failure = check.findFailure(id, isKept ? container.restartCount() : 0,
 				left(this.limit, began));
-		while (failure != null && (isRestarted(failure.container()) || (!isKept && mayBeStarting(failure.container())))
+		while (failure != null && (isRestarted(failure.container())
+				|| (isKept ? mayHaveRecovered(container, failure.container()) : mayBeStarting(failure.container())))
 				&& left(this.restarts, began).isPositive()) {
 			this.client.pause(INTERVAL);
 			failure = check.findFailure(id, this.client.inspect(id).restartCount(), left(this.limit, began));
@@ -234,6 +235,14 @@ public final class ServiceHealth {
 	private static boolean mayBeStarting(ContainerDetails container) {
 		EarlyChecks checks = new EarlyChecks(container);
 		return container.hasProcess() && checks.isUnhealthy() && !checks.hasOwnStartPeriod();
+	}
+
+	/**
+	 * A check may only have missed a service that was being replaced, also the one that
+	 * ran when the wait began. So the check after that decides.
+	 */
+	private static boolean mayHaveRecovered(ContainerDetails first, ContainerDetails now) {
+		return now.hasProcess() && now.health().equals("unhealthy") && now.failingStreak() < first.failingStreak() + 2;
 	}
 
 	private static boolean hasCompleted(ContainerDetails container) {

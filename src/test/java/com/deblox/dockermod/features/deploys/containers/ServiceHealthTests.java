@@ -84,6 +84,15 @@ class ServiceHealthTests {
 	}
 
 	@Test
+	void awaitWhenKeptContainerWasUnhealthyDuringTheRunLetsALaterCheckDecide() {
+		this.before = Map.of("web", List.of(ROW));
+		this.restarts = Duration.ofHours(1);
+		String failing = "'Running': true, 'Health': {'Status': 'unhealthy', 'FailingStreak': %d}";
+		assertThat(await(0, failing.formatted(3), failing.formatted(4), HEALTHY)).isNull();
+		assertThat(await(0, failing.formatted(3), failing.formatted(5), HEALTHY)).contains("its health check fails");
+	}
+
+	@Test
 	void awaitWhenKeptContainerRestartedLongAgoSucceeds() {
 		this.before = Map.of("web", List.of(ROW));
 		assertThat(await(2, HEALTHY)).isNull();
