@@ -237,6 +237,9 @@ class RolloutLabTests extends LabTests {
 				    healthcheck: {test: 'true', interval: 1s}
 				""" + networks);
 		succeed("1");
+		// the plan knows nginx by its process, and its first lookup can take seconds
+		await(60).until(
+				() -> lab.docker("node1", "exec", "shop-web-1", "timeout", "2", "wget", "-qO-", "proxy").exit() == 0);
 		String out = succeed("2");
 		assertThat(out).containsPattern("web +recreate .*start-first +variable V")
 			.containsOnlyOnce("reloads nginx in proxy")
