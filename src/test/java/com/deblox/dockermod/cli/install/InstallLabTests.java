@@ -71,40 +71,39 @@ class InstallLabTests {
 	void serversOfTheLatestReleaseKeepTheirSiteTheirNightlyBackupAndTheContext() throws Exception {
 		String release = Lab.execute(List.of("script/build-commit", "--package", Released.latest())).strip();
 		this.lab.run("servers", "3");
-		run(Page.read(Path.of("docs/upgrade.md")), List.of(fence(2, FUNCTIONS + "release=" + release + "\n"
-				+ """
-						old() { java -jar $release/dockermod.jar "$@"; }
-						servers='root@host-a root@host-b admin@host-c'
-						old cluster install --name production --ingress --package $release/*.deb $servers
-						mkdir ~/hello && cd ~/hello
-						cat >compose.yaml <<'END'
-						services: {web: {image: nginx, scale: 3, labels: {dockermod.domain: hello.example.com}}}
-						networks: {default: {labels: {dockermod.placement: spread}}}
-						END
-						old --context production deploy
-						curl --retry 8 --retry-all-errors https://hello.example.com
-						ssh root@host-a 'dockermod backups setup /srv/backups && systemctl start dockermod-nightly'
-						(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
-						  for host in host-a host-b host-c; do
-						    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
-						  done
-						  sleep 0.2
-						done >~/requests 2>&1) &
-						dockermod cluster install $servers
-						touch ~/upgraded && wait
-						sort ~/requests | uniq -c
-						[[ $(sort -u ~/requests) == 200 ]]
-						version=$(dpkg-deb --field ~/dockermod/target/*.deb Version)
-						[[ $(old --context production nodes --format '{{.State}} {{.Version}}' | grep -cF "up $version") == 3 ]]
-						ssh root@host-a 'systemctl is-active dockermod-nightly.timer && systemctl start dockermod-nightly'
-						results() { ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs; }
-						# The unit skips what was saved in the last 30 minutes, also by the release.
-						[[ $(results) == complete ]]
-						ssh root@host-a dockermod backups run
-						[[ $(results) == 'complete complete' ]]
-						dockermod --context production deploy
-						dockermod --context production problems
-						""")));
+		run(Page.read(Path.of("docs/upgrade.md")), List.of(fence(2, FUNCTIONS + "release=" + release + "\n" + """
+				old() { java -jar $release/dockermod.jar "$@"; }
+				servers='root@host-a root@host-b admin@host-c'
+				old cluster install --name production --ingress --package $release/*.deb $servers
+				mkdir ~/hello && cd ~/hello
+				cat >compose.yaml <<'END'
+				services: {web: {image: nginx, scale: 3, labels: {dockermod.domain: hello.example.com}}}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				END
+				old --context production deploy
+				curl --retry 8 --retry-all-errors https://hello.example.com
+				ssh root@host-a 'dockermod backups setup /srv/backups && systemctl start dockermod-nightly'
+				(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
+				  for host in host-a host-b host-c; do
+				    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
+				  done
+				  sleep 0.2
+				done >~/requests 2>&1) &
+				dockermod cluster install $servers
+				touch ~/upgraded && wait
+				sort ~/requests | uniq -c
+				[[ $(sort -u ~/requests) == 200 ]]
+				version=$(dpkg-deb --field ~/dockermod/target/*.deb Version)
+				[[ $(old --context production nodes --format '{{.State}} {{.Version}}' | grep -cF "up $version") == 3 ]]
+				ssh root@host-a 'systemctl is-active dockermod-nightly.timer && systemctl start dockermod-nightly'
+				results() { ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs; }
+				# The unit skips what was saved in the last 30 minutes, also by the release.
+				[[ $(results) == complete ]]
+				ssh root@host-a dockermod backups run
+				[[ $(results) == 'complete complete' ]]
+				dockermod --context production deploy
+				dockermod --context production problems
+				""")));
 	}
 
 	@Test
