@@ -38,18 +38,22 @@ record Predecessor(CreateOrder order, LocalityFilter.Index index, PlacementPrope
 		if (name == null || replaced == null || !this.index.isKnown(replaced.node())) {
 			return null;
 		}
-		boolean belongsThere = (this.home != null) ? !isOfEndedProject(replaced)
+		boolean belongsThere = (this.home != null) ? !isOutdated(replaced)
 				: this.index.containers().wasSharedBy(name, replaced.node());
 		return (belongsThere || hasFilesOf(replaced)) ? replaced : null;
 	}
 
 	/**
-	 * Whether a container outside the home node is gone, with all its networks there. The
-	 * new networks may not span hosts, so its successor would reach nobody.
+	 * Whether a container outside the home node is gone, and its successor would reach
+	 * nobody there, or miss the files of the home.
 	 */
-	private boolean isOfEndedProject(ContainerEntry old) {
-		return !old.node().equals(this.home) && this.index.containers().on(old.node(), old.id()) == null
-				&& !old.networks().isEmpty() && old.networks().stream().noneMatch((name) -> hasNetwork(old, name));
+	private boolean isOutdated(ContainerEntry old) {
+		if (old.node().equals(this.home) || this.index.containers().on(old.node(), old.id()) != null) {
+			return false;
+		}
+		Set<String> networks = this.order.networks();
+		return (!networks.isEmpty() && networks.stream().noneMatch((name) -> hasNetwork(old, name)))
+				|| (this.order.asked() != null && !withoutShared(this.order.files()).isEmpty());
 	}
 
 	private boolean hasNetwork(ContainerEntry old, String name) {

@@ -266,6 +266,19 @@ class LocalityFilterTests {
 		assertThat(replacing("shop-cache-2", SHOP)).as("after compose down").containsExactly(RoutingCluster.A);
 	}
 
+	@Test
+	void candidatesWhenTheRemovedContainerHadNoNetworkAreTheHomeForANetworkOrAFolder() {
+		Map<String, String> labels = Map.of("com.docker.compose.project", "shop", "dockermod.home", "a");
+		container("1", "a", "shop-proxy-1", labels, "shop_default");
+		container("2", "c", "shop-batch-1", labels);
+		this.cluster.containers.remove("2");
+		String alone = SHOP.replace("shop_default", "none");
+		assertThat(replacing("shop-batch-1", alone)).containsExactly(RoutingCluster.C);
+		assertThat(replacing("shop-batch-1", SHOP)).containsExactly(RoutingCluster.A);
+		assertThat(replacing("shop-batch-1", alone.replace("}}", ",\"Binds\":[\"/srv/shop:/conf\"]}}")))
+			.containsExactly(RoutingCluster.A);
+	}
+
 	/** The index can learn of a deploy's two renames in either order. */
 	@Test
 	void candidatesWhenAnEndedProjectHadOneNameOnTwoHostsAreItsHome() {
