@@ -75,22 +75,22 @@ public final class Holds {
 
 	/** Refuses as {@link #take} would, and takes nothing. */
 	public void checkFree(ProjectChange change) {
-		this.store.all()
-			.filter((other) -> blocks(other, change) && patience(other, change).isZero())
-			.findFirst()
-			.ifPresent((other) -> {
-				throw refusal(other, change);
-			});
+		refuseIfAny(change, (other) -> blocks(other, change) && patience(other, change).isZero());
 	}
 
 	/** Refuses a change that takes no hold, while one of a kind has its things. */
 	public void checkFreeOf(ProjectChange.Kind kind, ProjectChange change) {
-		this.store.all()
-			.filter((other) -> other.change().kind() == kind && blocks(other, change))
-			.findFirst()
-			.ifPresent((other) -> {
+		refuseIfAny(change, (other) -> other.change().kind() == kind && blocks(other, change));
+	}
+
+	private void refuseIfAny(ProjectChange change, Predicate<HoldRecord> isInTheWay) {
+		if (this.store.all().anyMatch(isInTheWay)) {
+			// a node that has just returned may not know of its end yet
+			this.store.share();
+			this.store.all().filter(isInTheWay).findFirst().ifPresent((other) -> {
 				throw refusal(other, change);
 			});
+		}
 	}
 
 	/** Whether a change of a project runs, or has yet to be settled. */

@@ -21,10 +21,18 @@ public final class MemoryMap<V extends DurableMap.Value> {
 	/** Runs before each write, and says whether it reaches the disk. It may throw. */
 	public volatile BooleanSupplier disk = () -> true;
 
+	/** Runs when a reader asks for the values whose events are on their way. */
+	public volatile Runnable onRefresh = () -> {
+	};
+
 	public final DurableMap<V> map = mock(
 			Mockito.withSettings().stubOnly().defaultAnswer((call) -> switch (call.getMethod().getName()) {
 				case "copy" -> this.values;
 				case "put" -> put(call.getArgument(0));
+				case "refresh" -> {
+					this.onRefresh.run();
+					yield null;
+				}
 				case "isStored" -> true;
 				case "size" -> JsonMapper.shared().writeValueAsString(this.values.get(call.getArgument(0))).length();
 				case "failure" -> "has a full disk";

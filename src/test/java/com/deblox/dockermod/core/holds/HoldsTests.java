@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.holds.ProjectChange.Kind;
 import com.deblox.dockermod.core.routing.RoutingCluster;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -93,6 +95,17 @@ class HoldsTests {
 		this.b.holds.take(change(Kind.DEPLOY, HoldScope.project("bob", "shop", "a")));
 		this.b.holds.take(change(Kind.DEPLOY, HoldScope.project("", "shop", "b")));
 		assertRefused(change(Kind.DEPLOY, HoldScope.project("bob", "shop", HoldScope.ANYWHERE)));
+	}
+
+	@Test
+	void checkAsksTheClusterBeforeItRefuses() {
+		MemoryMap<HoldRecord> memory = new MemoryMap<>();
+		TestHolds source = new TestHolds("a", memory.map, new ConcurrentHashMap<>());
+		Holds returned = source.start("b").holds;
+		Hold move = source.holds.take(change(Kind.MOVE, SHOP));
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> returned.checkFree(change(Kind.MOVE, SHOP)));
+		memory.onRefresh = move::close;
+		assertThatNoException().isThrownBy(() -> returned.checkFree(change(Kind.MOVE, SHOP)));
 	}
 
 	@Test
