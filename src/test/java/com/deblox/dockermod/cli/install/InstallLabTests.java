@@ -24,6 +24,16 @@ class InstallLabTests {
 			says() { local text; text=$("${@:2}" 2>&1) || true; echo "$text"; [[ $text == *$1* ]]; }
 			""";
 
+	/** Writes the status of each request to ~/requests, until ~/upgraded exists. */
+	private static final String VISITOR = """
+			(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
+			  for host in host-a host-b host-c; do
+			    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
+			  done
+			  sleep 0.2
+			done >~/requests 2>&1) &
+			""";
+
 	private final Lab lab = Lab.running();
 
 	@AfterEach
@@ -48,13 +58,7 @@ class InstallLabTests {
 		follow("upgrade.md", """
 				script/lab/next-package.sh 99.0.0
 				daemon=$(ssh root@host-a pidof dockerd)
-				(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
-				  for host in host-a host-b host-c; do
-				    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
-				  done
-				  sleep 0.2
-				done >~/requests 2>&1) &
-				""",
+				""" + VISITOR,
 				"""
 						touch ~/upgraded && wait
 						sort ~/requests | uniq -c
@@ -83,12 +87,7 @@ class InstallLabTests {
 				old --context production deploy
 				curl --retry 8 --retry-all-errors https://hello.example.com
 				ssh root@host-a 'dockermod backups setup /srv/backups && systemctl start dockermod-nightly'
-				(while [[ ! -e ~/upgraded ]] && kill -0 $$; do
-				  for host in host-a host-b host-c; do
-				    curl -m 20 -o /dev/null -w '%{http_code}\\n' --connect-to ::$host: https://hello.example.com || true
-				  done
-				  sleep 0.2
-				done >~/requests 2>&1) &
+				""" + VISITOR + """
 				dockermod cluster install $servers
 				touch ~/upgraded && wait
 				sort ~/requests | uniq -c
