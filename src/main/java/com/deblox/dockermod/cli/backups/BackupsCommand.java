@@ -121,9 +121,12 @@ public final class BackupsCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE,
 					"An hourly backup has no trial, and removes nothing: leave out --try and --keep-weeks");
 		}
-		NightlyRun night = new NightlyRun(new NightlyClient(this.parent::node), options.addTo(settings()),
-				this.parent.environment(), new BackupOutput(this.parent.out(), this.parent.err()), hourly);
-		return options.dryRun ? night.preview() : night.run(unlessDone);
+		NightlyClient client = new NightlyClient(this.parent::node);
+		NightlySettings settings = options.addTo(settings());
+		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
+		BackupRun run = hourly ? new HourlyRun(client, settings, this.parent.environment(), output)
+				: new NightlyRun(client, settings, this.parent.environment(), output);
+		return options.dryRun ? run.preview() : run.run(unlessDone);
 	}
 
 	@Command(

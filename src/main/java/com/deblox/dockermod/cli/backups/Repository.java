@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -240,27 +239,13 @@ final class Repository {
 				.toArray(String[]::new));
 		}
 		// the runs of those without a result have died
-		Stream.concat(before.stream().filter((one) -> !one.hasResult()), expiredHours())
+		Stream
+			.concat(before.stream().filter((one) -> !one.hasResult()),
+					Expiry.ofHours(backups(), this.environment.clock().instant()).stream())
 			.map(StoredBackup::id)
 			.gather(Gatherers.windowFixed(500))
 			.forEach((ids) -> runAlone(Stream.concat(Stream.of("forget"), ids.stream()).toArray(String[]::new)));
 		runAlone("prune");
-	}
-
-	/**
-	 * The day counts back from a subject's last complete backup, so a lost project keeps
-	 * its last hours. A backup from a wrong clock does not count.
-	 */
-	private Stream<StoredBackup> expiredHours() {
-		List<StoredBackup> all = backups();
-		Instant now = this.environment.clock().instant().plusSeconds(60);
-		Map<String, Instant> last = new TreeMap<>();
-		all.stream()
-			.filter((one) -> one.isComplete() && one.time().isBefore(now))
-			.forEachOrdered((one) -> last.put(one.file(), one.time()));
-		return all.stream()
-			.filter((one) -> one.isHourly()
-					&& one.time().plus(Duration.ofDays(1)).isBefore(last.getOrDefault(one.file(), now)));
 	}
 
 	/**

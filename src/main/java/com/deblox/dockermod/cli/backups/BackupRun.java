@@ -1,0 +1,254 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the nightly and the hourly run share: the lease, the archives, and the cluster's
+ * part. Each step runs also if the one before has failed, as long as the run has its
+ * lease.
+ */
+abstract class BackupRun implements BackupSeries.Destination {
+
+	final NightlyClient client;
+
+	final NightlySettings settings;
+
+	final Repository repository;
+
+	final NightlyLease lease;
+
+	final BackupOutput output;
+
+	final Clock clock;
+
+	final List<StoredBackup> stored = new ArrayList<>();
+
+	final Set<String> errors = new LinkedHashSet<>();
+
+	private String cluster = "";
+
+	/** The snapshots of earlier runs, the oldest first. */
+	private List<StoredBackup> before = List.of();
+
+	/** Those that this run need not repeat. */
+	private List<StoredBackup> recent = List.of();
+
+	BackupRun(NightlyClient client, NightlySettings settings, Repository repository, BackupOutput output, Clock clock) {
+		this.client = client;
+		this.settings = settings;
+		this.repository = repository;
+		this.lease = new NightlyLease(client, clock, output.err());
+		this.clock = clock;
+		this.output = output;
+	}
+
+	/** Returns the exit status. */
+	abstract int run(boolean unlessDone);
+
+	/** Does the steps of the run, and returns the exit status. */
+	abstract int save();
+
+	/** Tells the cluster how the run has ended. The error can be empty. */
+	abstract void report(String error);
+
+	/** Whether another run's backup can take the place of one of this run. */
+	abstract boolean accepts(StoredBackup other);
+
+	/** Says whether a backup stops containers, unless the settings forbid that. */
+	abstract DockerPath withMode(DockerPath path);
+
+	/** Returns the id for its snapshots, which the first run creates. */
+	abstract String clusterId();
+
+	/** Ends a run that has nothing to do. */
+	void skip() {
+		this.output.say("Another run has just saved everything in " + this.repository + ".");
+	}
+
+	/** Sees each cluster's part before it is stored. */
+	void compare(ClusterBackup now, List<BackupSubject> present, List<BackupSubject> awaited) {
+	}
+
+	/** Returns the snapshots of earlier runs, the oldest first. */
+	List<StoredBackup> before() {
+		return this.before;
+	}
+
+	int preview() {
+		this.before = ownSnapshots();
+		int status = series(true).status();
+		this.output.say("These backups, and that of the cluster, would go to " + this.repository + ".");
+		return status;
+	}
+
+	/**
+	 * Saves what is due, once the run has its lease.
+	 * @param since another run's backups from after this time are not repeated
+	 * @param window how far the clock of that run can be ahead
+	 */
+	int saveUnlessDone(Instant since, Duration window) {
+		try {
+			this.before = ownSnapshots();
+			this.client.reportStorage(new Storage(this.settings));
+			// a snapshot from a clock that was wrong must not end all later backups
+			Instant until = this.clock.instant().plus(window);
+			this.recent = this.before.stream()
+				.filter((one) -> one.isComplete() && one.time().isAfter(since) && one.time().isBefore(until))
+				.filter(this::accepts)
+				.toList();
+			if (this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
+				skip();
+				return ExitStatus.SUCCESS;
+			}
+			this.cluster = clusterId();
+			return save();
+		}
+		catch (CommandException ex) {
+			attempt("The cluster does not know of this failure", () -> report(ex.getMessage()));
+			throw ex;
+		}
+	}
+
+	private List<StoredBackup> ownSnapshots() {
+		String id = this.client.clusterId();
+		List<StoredBackup> snapshots = this.repository.snapshots();
+		this.repository.checkBelongsTo(id, snapshots);
+		return snapshots;
+	}
+
+	BackupSeries.Result saveArchives() {
+		this.repository.awaitUnlocked();
+		BackupSeries.Result series = series(false);
+		// a project that is gone for long would only make the record grow
+		Instant oldest = this.clock.instant().minus(Duration.ofDays(30));
+		attempt("The cluster does not know what the repository has", () -> this.client.reportSaved(
+				Stream.concat(this.before.stream(), this.stored.stream()).filter((one) -> one.time().isAfter(oldest))));
+		this.errors.addAll(series.errors());
+		// the project of a user has a problem of its own, which that user sees
+		List<String> lacking = series.lacking()
+			.stream()
+			.filter((one) -> one.owner().isEmpty())
+			.map(BackupSubject::fullName)
+			.toList();
+		if (!lacking.isEmpty()) {
+			this.errors.add("No complete backup was made of " + String.join(", ", lacking));
+		}
+		return series;
+	}
+
+	int status(boolean isWhole) {
+		return (this.errors.isEmpty() && isWhole) ? ExitStatus.SUCCESS
+				: this.stored.isEmpty() ? ExitStatus.FAILED : ExitStatus.PARTIAL;
+	}
+
+	private BackupSeries.Result series(boolean dryRun) {
+		return new BackupSeries(this.client.node(), this.output,
+				(path) -> this.settings.has(NightlySettings.LIVE) ? path.with("live", true) : withMode(path), this)
+			.run(dryRun, this.clock);
+	}
+
+	void saveCluster(List<BackupSubject> present, boolean areAll, boolean areSaved) {
+		List<BackupSubject> awaited = this.client.awaited();
+		Set<BackupSubject> subjects = new LinkedHashSet<>(present);
+		subjects.addAll(awaited);
+		ClusterBackup last = areAll ? null : lastCluster((one) -> true);
+		if (last != null) {
+			// the projects of a lost host still belong to the cluster
+			subjects.addAll(last.subjects());
+		}
+		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster, this.clock)) {
+			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
+			compare(now, present, awaited);
+			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
+			upload.commit(Stream
+				.concat((areSaved && this.errors.isEmpty()) ? Stream.of(StoredBackup.COMPLETE, StoredBackup.ALL)
+						: Stream.of(StoredBackup.COMPLETE), this.settings.tags(this.before))
+				.toList());
+			this.stored.add(upload.stored());
+		}
+		catch (IOException ex) {
+			throw Repository.failure(ex);
+		}
+	}
+
+	@Nullable ClusterBackup lastCluster(Predicate<StoredBackup> counts) {
+		return this.before.reversed()
+			.stream()
+			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER) && counts.test(one))
+			.findFirst()
+			.flatMap(this::read)
+			.orElse(null);
+	}
+
+	/** A damaged snapshot must not keep the next one from being made. */
+	private Optional<ClusterBackup> read(StoredBackup snapshot) {
+		try {
+			return Optional.of(ClusterBackup.read(this.repository, snapshot));
+		}
+		catch (CommandException ex) {
+			fail("The cluster's part of the last night cannot be read. " + ex.getMessage());
+			return Optional.empty();
+		}
+	}
+
+	void step(String consequence, Runnable step) {
+		this.lease.confirm();
+		attempt(consequence, step);
+	}
+
+	private void attempt(String consequence, Runnable step) {
+		try {
+			step.run();
+		}
+		catch (CommandException ex) {
+			fail(consequence + ". " + ex.getMessage());
+		}
+	}
+
+	void fail(String error) {
+		if (this.errors.add(error)) {
+			this.output.error(error);
+		}
+	}
+
+	@Override
+	public void checkOpen() {
+		this.lease.confirm();
+	}
+
+	@Override
+	public Optional<StoredBackup> findRecent(BackupSubject subject) {
+		return this.recent.reversed().stream().filter((one) -> one.subject().equals(subject)).findFirst();
+	}
+
+	@Override
+	public String fileOf(BackupSubject subject) {
+		return StoredBackup.fileOf(subject);
+	}
+
+	@Override
+	public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
+		Upload upload = new Upload(this.repository, subject, this.cluster, this.clock);
+		BackupDownload.Archive archive = download.to(upload);
+		this.stored.add(upload.stored());
+		return archive;
+	}
+
+}
