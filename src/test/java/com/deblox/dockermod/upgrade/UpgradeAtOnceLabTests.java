@@ -20,7 +20,7 @@ class UpgradeAtOnceLabTests extends AbstractFeatureUpgradeLabTests {
 	private static final String FIRST = "8654da69";
 
 	@ParameterizedTest
-	@ValueSource(strings = { FIRST, "53790888", "edc1c718", "d1d9fb84", "922099c1", "55c2a311" })
+	@ValueSource(strings = { FIRST, "53790888", "edc1c718", "d1d9fb84", "922099c1", "55c2a311", "37198ba8" })
 	void upgradeIsRefusedNodeByNodeAndKeepsAllDataWhenDoneAtOnce(String release)
 			throws IOException, InterruptedException {
 		Path old = build(release);

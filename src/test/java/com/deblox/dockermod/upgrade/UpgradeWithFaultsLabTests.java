@@ -1,18 +1,13 @@
 package com.deblox.dockermod.upgrade;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import com.deblox.dockermod.features.deploys.DeployLab;
-import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A cluster of one of the two latest releases keeps all its features and data during an
@@ -27,9 +22,6 @@ class UpgradeWithFaultsLabTests extends AbstractFeatureUpgradeLabTests {
 			throws IOException, InterruptedException {
 		Path old = build(release);
 		List<UpgradeFeature> features = installAndUpgradeFirstNode(old);
-		if (release.equals("37198ba8")) {
-			checkScheduleIsRefused();
-		}
 
 		// from an old node to a new one
 		failOver(node2);
@@ -50,15 +42,6 @@ class UpgradeWithFaultsLabTests extends AbstractFeatureUpgradeLabTests {
 		check(features);
 		checkCommand(old);
 		finish();
-	}
-
-	private void checkScheduleIsRefused() throws IOException {
-		if (!Lab.hasLandlock()) {
-			return;
-		}
-		DeployLab jobs = new DeployLab(Files.createDirectory(this.folder.resolve("jobs")), node1);
-		jobs.write("compose.yaml", "services: {report: {image: busybox, labels: {dockermod.schedule: '@daily'}}}");
-		assertThat(jobs.tryDeploy("--on", "node1").err()).containsPattern("node[23] .*would start a scheduled service");
 	}
 
 	/** The host looks dead to the others, but its plain containers keep running. */

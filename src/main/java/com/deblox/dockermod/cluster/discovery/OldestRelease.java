@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OldestRelease {
 
-	public static final String NAME = "37198ba8";
+	public static final String NAME = "59082e28";
 
 	/**
 	 * The capabilities of that release. This node takes them for granted, but must
@@ -22,7 +22,8 @@ public final class OldestRelease {
 			"USER_BUILDS", "TEAM_TOKENS", "BACKUP_PLANS", "RESTORE_CHOICES", "PROJECT_OWNERS", "KEPT_IMAGES",
 			"FILE_MOUNTS", "FOLDER_MOUNTS", "VOLUME_HOMES", "DEPLOYS", "HOOKS", "HISTORY", "RESTORE_STARTS",
 			"RESTORE_SUBFOLDERS", "INGRESS", "SNAPSHOTS", "SECRETS", "HOLDS", "MIDDLEWARES", "RESTORE_COPIES",
-			"BACKUP_LABELS", "TRUSTED_PROXIES", "SITE_OPTIONS", "FULL_HOMES", "RESTORE_DEPLOYS", "BACKUP_TRIES");
+			"BACKUP_LABELS", "TRUSTED_PROXIES", "SITE_OPTIONS", "FULL_HOMES", "RESTORE_DEPLOYS", "BACKUP_TRIES",
+			"TASKS", "SCHEDULES", "LIVE_BACKUPS", "IMAGE_SPELLINGS", "FAILOVER_LABEL", "RESTORE_SKIPS", "KEPT_LOGS");
 
 	private OldestRelease() {
 	}

@@ -17,30 +17,6 @@ import com.hazelcast.config.MemberAttributeConfig;
  */
 public enum Capability {
 
-	/**
-	 * It runs services without containers and detached one-offs, and keeps one-offs from
-	 * the files of databases.
-	 */
-	TASKS,
-
-	/** It runs a service with a schedule at its times, and not at its deploy. */
-	SCHEDULES,
-
-	/** It knows the word {@code live} in the backup label. */
-	LIVE_BACKUPS,
-
-	/** It recognizes an image in whichever order a daemon writes its keys. */
-	IMAGE_SPELLINGS,
-
-	/** It reads the label {@code dockermod.failover}. */
-	FAILOVER_LABEL,
-
-	/** It leaves a service stopped in a restore that makes no copy. */
-	RESTORE_SKIPS,
-
-	/** It keeps the logs of the containers that nodes replace. */
-	KEPT_LOGS,
-
 	/** It protects the data that was lost with a host, and restores only that. */
 	LOST_DATA,
 

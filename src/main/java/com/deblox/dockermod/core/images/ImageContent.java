@@ -60,9 +60,8 @@ public final class ImageContent {
 	}
 
 	/**
-	 * Returns all identities that the index can have for an image. An older node hashes
-	 * the keys as its daemon writes them, and the first identity is the one that it would
-	 * compute on this host.
+	 * Returns all identities that the index can have for an image. Earlier releases have
+	 * stored hashes of the keys as their daemons wrote them.
 	 */
 	static List<String> spellings(JsonNode image) {
 		ImageDetails details = new ImageDetails(image);

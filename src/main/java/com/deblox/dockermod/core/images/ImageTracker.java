@@ -40,8 +40,6 @@ final class ImageTracker {
 
 	private final LongSupplier clusterTime;
 
-	private final Supplier<List<NodeName>> olderNodes;
-
 	/** The tags of this daemon whose images have several spellings. */
 	private volatile Set<String> ambiguous = Set.of();
 
@@ -60,10 +58,9 @@ final class ImageTracker {
 	 * Creates a tracker that has not read the daemon yet.
 	 * @param ids gets the ids of the images, and their contents
 	 * @param clusterTime the clock of the cluster, in milliseconds
-	 * @param olderNodes returns the members that know only one spelling of an image
 	 */
 	ImageTracker(DaemonImages images, NodeName self, IdentityGuard identity, OwnTags tags, ImageIndex index,
-			ImageIdFilter ids, LongSupplier clusterTime, Supplier<List<NodeName>> olderNodes) {
+			ImageIdFilter ids, LongSupplier clusterTime) {
 		this.images = images;
 		this.self = self;
 		this.identity = identity;
@@ -71,7 +68,6 @@ final class ImageTracker {
 		this.index = index;
 		this.ids = ids;
 		this.clusterTime = clusterTime;
-		this.olderNodes = olderNodes;
 	}
 
 	/** Compares the tags of the daemon with the map, and writes the differences. */
@@ -188,10 +184,7 @@ final class ImageTracker {
 				&& this.index.differs(entry, this.self);
 	}
 
-	/**
-	 * Returns the identity of an image as the other nodes spell it. An older node
-	 * decides, because it cannot follow.
-	 */
+	/** Returns the identity of an image as the other nodes spell it. */
 	private @Nullable String contentOf(String tag, String id) {
 		if (tag.contains("@")) {
 			// a digest in the name is the same on all nodes
@@ -201,14 +194,12 @@ final class ImageTracker {
 		if (content == null) {
 			return null;
 		}
-		List<NodeName> older = (content.spellings().size() > 1) ? this.olderNodes.get() : List.of();
 		return this.index.all(tag)
 			.stream()
 			.filter((entry) -> content.spellings().contains(entry.content()))
-			.max(Comparator.comparing((ImageTag entry) -> older.contains(entry.node()))
-				.thenComparingLong(ImageTag::changed))
+			.max(Comparator.comparingLong(ImageTag::changed))
 			.map(ImageTag::content)
-			.orElse(older.isEmpty() ? content.identity() : content.spellings().getFirst());
+			.orElse(content.identity());
 	}
 
 	private List<String> spellingsOf(DaemonImages.Tagged image) {

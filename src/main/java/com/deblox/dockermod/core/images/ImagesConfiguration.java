@@ -13,7 +13,6 @@ import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.storage.StateFiles;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -105,9 +104,8 @@ class ImagesConfiguration {
 
 	@Bean
 	ImageTracker imageTracker(NodeName self, DaemonImages images, IdentityGuard identity, OwnTags tags,
-			ImageIndex index, ImageIdFilter ids, HazelcastInstance hazelcast, Nodes nodes) {
-		return new ImageTracker(images, self, identity, tags, index, ids, hazelcast.getCluster()::getClusterTime,
-				() -> nodes.lacking(Capability.IMAGE_SPELLINGS));
+			ImageIndex index, ImageIdFilter ids, HazelcastInstance hazelcast) {
+		return new ImageTracker(images, self, identity, tags, index, ids, hazelcast.getCluster()::getClusterTime);
 	}
 
 	@Bean(initMethod = "start")

@@ -12,8 +12,6 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -240,7 +238,6 @@ public final class Placement implements MeterBinder {
 			// throws if there is no such node
 			this.nodes.get(order.node());
 		}
-		checkVersions(order);
 		RemainingNodes remaining = new RemainingNodes(this.nodes.allKnown(), this.metrics);
 		PlacementRules rules = PlacementRules.of(order.spec());
 		DaemonQueries daemons = new DaemonQueries(this.fanOut, this.deadlines, order, this.index.containers());
@@ -296,15 +293,6 @@ public final class Placement implements MeterBinder {
 	private ConstraintFilter constraintsOf(PlacementRules rules) {
 		return new ConstraintFilter(rules.constraints(),
 				rules.constraints().isEmpty() ? Map.of() : this.successors.successors());
-	}
-
-	/** An older node would recreate a container without its failover. */
-	private void checkVersions(CreateOrder order) {
-		if (order.spec().path("Labels").has(Labels.FAILOVER_POLICY) && !order.caller().equals(Caller.NODE)) {
-			this.nodes.all()
-				.forEach((node) -> node.require(Capability.FAILOVER_LABEL,
-						"ignores the label " + Labels.FAILOVER_POLICY));
-		}
 	}
 
 	private static List<Candidates.NewThing> unclaimed(VolumeFilter volumes, LocalityFilter locality) {

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.engine.Deadline;
@@ -11,8 +10,6 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -65,16 +62,6 @@ record DeployDispatch(Cluster cluster, ProjectDirectory directory, ProjectPlaces
 			.with("administrator", options.administrator())
 			.with("home", runner.equals(project.home()) ? null : project.node());
 		try {
-			// only the runner parses the files, so any mention of a label counts
-			String text = (body != null) ? new String(body, StandardCharsets.UTF_8) : "";
-			if (text.contains(Labels.FAILOVER_POLICY)) {
-				this.cluster.node(runner.value())
-					.require(Capability.FAILOVER_LABEL, "ignores the label " + Labels.FAILOVER_POLICY);
-			}
-			if (text.contains(Labels.SCHEDULE)) {
-				this.cluster.node(runner.value())
-					.require(Capability.SCHEDULES, "would start a scheduled service at once");
-			}
 			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body), lackOf(verb));
 		}
 		finally {

@@ -27,7 +27,6 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.tasks.Concurrently;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -64,7 +63,7 @@ public final class KeptLogs {
 	 */
 	public @Nullable String read(NodeName node, String id, @Nullable Integer tail, RequestContext context,
 			Consumer<LogReader.Line> lines) {
-		if (!areKeptBy(node)) {
+		if (this.cluster.nodes().stream().map(Node::name).noneMatch(node::equals)) {
 			return null;
 		}
 		EngineRequest request = EngineRequest.of("GET", KeptLogFilter.LINES.with("container", id).with("tail", tail),
@@ -143,7 +142,7 @@ public final class KeptLogs {
 	public List<NodeResponse> delete(String owner, String project, Predicate<NodeName> hosts) {
 		DockerPath path = KeptLogFilter.LOGS.with("owner", owner).with("project", project);
 		return this.cluster
-			.executeOn(keepers().map(Node::name).filter(hosts).toList(),
+			.executeOn(this.cluster.nodes().stream().map(Node::name).filter(hosts).toList(),
 					EngineRequest.of("DELETE", path, RequestContext.ofNode(), Deadline.in(TIME)))
 			.stream()
 			.filter(NodeResponse::isError)
@@ -152,7 +151,7 @@ public final class KeptLogs {
 
 	Listing list(LogSelector selector, RequestContext context) {
 		List<NodeResponse> responses = this.cluster.executeOn(
-				keepers().filter(Node::registered).map(Node::name).toList(),
+				this.cluster.nodes().stream().filter(Node::registered).map(Node::name).toList(),
 				EngineRequest.of("GET", selector.addTo(KeptLogFilter.LOGS), context, Deadline.in(TIME)));
 		return new Listing(responses.stream().flatMap(KeptLogs::logsIn).toList(),
 				responses.stream().filter(NodeResponse::isError).toList());
@@ -164,15 +163,6 @@ public final class KeptLogs {
 			.flatMap(JsonNode::valueStream)
 			.map((log) -> new Found(Objects.requireNonNull(response.node()),
 					JsonMapper.shared().treeToValue(log, KeptLog.class)));
-	}
-
-	/** Whether a node is known, and new enough. */
-	boolean areKeptBy(NodeName node) {
-		return keepers().map(Node::name).anyMatch(node::equals);
-	}
-
-	private Stream<Node> keepers() {
-		return this.cluster.nodes().stream().filter((node) -> !node.lacks(Capability.KEPT_LOGS));
 	}
 
 	/** The logs that match, and the responses of the hosts that have failed. */

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -72,11 +71,6 @@ record LogFinder(ContainerFinder finder, ContainerIndex index, KeptLogs keptLogs
 		listing.failures()
 			.forEach(
 					(failure) -> gaps.add("The logs of replaced containers can be missing: " + failure.errorMessage()));
-		present.stream()
-			.map(ContainerEntry::node)
-			.distinct()
-			.filter((node) -> !this.keptLogs.areKeptBy(node))
-			.forEach((node) -> gaps.add(NodeCalls.older(node, "keeps no logs of replaced containers").getMessage()));
 		// a container stays if its removal fails after the copy
 		return listing.logs()
 			.stream()

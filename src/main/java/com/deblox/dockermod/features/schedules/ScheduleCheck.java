@@ -16,8 +16,6 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
@@ -25,7 +23,7 @@ import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /** Refuses a deploy with a schedule that cannot work, and shows the next runs. */
-record ScheduleCheck(Nodes nodes, Clock clock) implements FeatureCheck {
+record ScheduleCheck(Clock clock) implements FeatureCheck {
 
 	private static final int MOST_OF_PROJECT = 50;
 
@@ -41,11 +39,6 @@ record ScheduleCheck(Nodes nodes, Clock clock) implements FeatureCheck {
 		}
 		schedules.forEach(this::findNext);
 		model.allServices().forEach((service) -> check(service, model));
-		if (model.allServices().anyMatch(ComposeService::isScheduled)) {
-			// any node can have to deploy or to restore the project
-			this.nodes.all()
-				.forEach((node) -> node.require(Capability.SCHEDULES, "would start a scheduled service at once"));
-		}
 	}
 
 	private static Map<String, Schedule> activeIn(ComposeModel model) {

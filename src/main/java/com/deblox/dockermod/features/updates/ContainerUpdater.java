@@ -18,9 +18,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.storage.FullDisk;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.projects.Lifecycle;
@@ -201,10 +199,6 @@ public final class ContainerUpdater {
 
 	private NodeResponse update(UpdateTarget old, ObjectNode change, @Nullable String registryAuth, boolean isPrepared,
 			RequestContext context) {
-		if (change.at("/spec/Labels").has(Labels.FAILOVER_POLICY)) {
-			this.cluster.node(old.node().value())
-				.require(Capability.FAILOVER_LABEL, "ignores the label " + Labels.FAILOVER_POLICY);
-		}
 		EngineRequest recreate = EngineRequest
 			.of("POST", DockerPath.of("containers", old.id(), "recreate"), context, this.images.deadlines().waiting())
 			.withBody(JsonMapper.shared().writeValueAsBytes(change));

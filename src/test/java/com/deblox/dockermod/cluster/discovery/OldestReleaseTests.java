@@ -46,7 +46,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class OldestReleaseTests {
 
-	private static final String REFUSAL = "old at \\[127\\.0\\.0\\.1]:\\d+ runs a release of DockerMod before 37198ba8, "
+	private static final String REFUSAL = "old at \\[127\\.0\\.0\\.1]:\\d+ runs a release of DockerMod before 59082e28, "
 			+ "which is too old for %s: upgrade it.* upgrade all nodes at once.* The containers keep running.*";
 
 	private static final String NOT_LET_IN = "This node was not let into the cluster: ";

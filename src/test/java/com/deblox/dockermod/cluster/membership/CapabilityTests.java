@@ -24,7 +24,8 @@ class CapabilityTests {
 						+ "PROJECT_OWNERS,KEPT_IMAGES,FILE_MOUNTS,FOLDER_MOUNTS,VOLUME_HOMES,DEPLOYS,HOOKS,HISTORY,"
 						+ "RESTORE_STARTS,RESTORE_SUBFOLDERS,INGRESS,SNAPSHOTS,SECRETS,HOLDS,MIDDLEWARES,RESTORE_COPIES,"
 						+ "BACKUP_LABELS,TRUSTED_PROXIES,SITE_OPTIONS,FULL_HOMES,RESTORE_DEPLOYS,BACKUP_TRIES,"
-						+ "TASKS,SCHEDULES,LIVE_BACKUPS,IMAGE_SPELLINGS,FAILOVER_LABEL,RESTORE_SKIPS,KEPT_LOGS");
+						+ "TASKS,SCHEDULES,LIVE_BACKUPS,IMAGE_SPELLINGS,FAILOVER_LABEL,RESTORE_SKIPS,KEPT_LOGS,"
+						+ "LOST_DATA,UPDATE_HOOKS");
 	}
 
 	@Test
@@ -33,16 +34,16 @@ class CapabilityTests {
 			try (TestNode _ = TestNode.start("other", own,
 					(config) -> config.getMemberAttributeConfig()
 						.setAttribute(HazelcastSettings.CAPABILITIES,
-								String.join(",", OldestRelease.CAPABILITIES) + ",TASKS,SCHEDULES,OF_A_NEWER_NODE"))) {
+								String.join(",", OldestRelease.CAPABILITIES) + ",LOST_DATA,OF_A_NEWER_NODE"))) {
 				assertThat(own.nodes.get("own").capabilities()).containsExactlyInAnyOrder(Capability.values());
 				Node other = own.nodes.get("other");
-				assertThat(other.capabilities()).containsExactlyInAnyOrder(Capability.TASKS, Capability.SCHEDULES);
+				assertThat(other.capabilities()).containsExactly(Capability.LOST_DATA);
 				assertThatExceptionOfType(EngineException.class)
-					.isThrownBy(() -> other.require(Capability.KEPT_LOGS, "keeps no logs"))
-					.withMessage("other has an older version of DockerMod, which keeps no logs: upgrade other first");
+					.isThrownBy(() -> other.require(Capability.UPDATE_HOOKS, "runs no hooks"))
+					.withMessage("other has an older version of DockerMod, which runs no hooks: upgrade other first");
 			}
 			await().until(() -> own.sees("other", NodeState.LOST));
-			assertThat(own.nodes.get("other").lacks(Capability.KEPT_LOGS)).isFalse();
+			assertThat(own.nodes.get("other").lacks(Capability.UPDATE_HOOKS)).isFalse();
 		}
 	}
 

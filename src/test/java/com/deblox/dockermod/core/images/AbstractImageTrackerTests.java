@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.images;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +40,6 @@ abstract class AbstractImageTrackerTests {
 	final AtomicLong time = new AtomicLong(1000);
 
 	final Set<NodeName> lost = new HashSet<>();
-
-	final List<NodeName> older = new ArrayList<>();
 
 	final Map<NodeName, String> platforms = new HashMap<>();
 
@@ -84,7 +81,7 @@ abstract class AbstractImageTrackerTests {
 	ImageTracker tracker(ImageIdFilter ids) {
 		OwnTags tags = new OwnTags(SELF, this.map, new DurableFile(this.folder.resolve("tags")));
 		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
-				tags, this.index, ids, this.time::get, () -> this.older);
+				tags, this.index, ids, this.time::get);
 	}
 
 	void putOther(String tag, String image, long changed) {

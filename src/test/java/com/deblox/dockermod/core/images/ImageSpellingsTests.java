@@ -14,10 +14,10 @@ class ImageSpellingsTests extends AbstractImageTrackerTests {
 
 	private static final String TAG = "shop:1";
 
-	/** What older nodes compute on the host that has built the image. */
+	/** What earlier releases have stored on the host that has built the image. */
 	private static final String SORTED = "dcad9df817219858a54b060b461b9479";
 
-	/** What they compute for a copy in Docker 29. */
+	/** What they have stored for a copy in Docker 29. */
 	private static final String DECLARED = "9d8d51bfeb2176c8d3966352c05d41bf";
 
 	@BeforeEach
@@ -45,22 +45,19 @@ class ImageSpellingsTests extends AbstractImageTrackerTests {
 	}
 
 	@Test
-	void originalTakesTheSpellingOfAnOlderNodeAndKeepsItAfterTheUpgrade() {
-		this.older.add(OTHER);
+	void imageTakesTheSpellingOfTheLatestEntryWithoutBecomingNewer() {
 		this.images.tag(TAG, "shop");
 		this.tracker.reconcile();
-		assertThat(this.index.all(TAG)).extracting(ImageTag::content).containsExactly(DECLARED);
+		assertThat(this.index.all(TAG)).extracting(ImageTag::content).containsExactly(SORTED);
 
-		ImageTag copy = new ImageTag(TAG, OTHER, SORTED, "shop", true, 0, false);
-		put(copy);
-		assertThat(this.tracker.mayRespell(copy)).isTrue();
+		ImageTag later = new ImageTag(TAG, OTHER, DECLARED, "shop", true, 5000, false);
+		put(later);
+		assertThat(this.tracker.mayRespell(later)).isTrue();
 		this.time.set(9000);
 		this.tracker.reconcile();
-		assertThat(this.tracker.mayRespell(copy)).isFalse();
-		this.older.clear();
-		this.tracker.reconcile();
-		assertThat(this.index.holders(TAG)).containsExactly(SELF, OTHER);
-		assertThat(this.index.lastChange(TAG)).as("it is no newer image").isEqualTo(1000);
+		assertThat(this.tracker.mayRespell(later)).isFalse();
+		assertThat(this.index.holders(TAG)).containsExactlyInAnyOrder(SELF, OTHER);
+		assertThat(this.index.lastChange(TAG)).isEqualTo(5000);
 	}
 
 }

@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.images;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -48,7 +47,7 @@ class StoredImageIdsTests {
 		OwnTags tags = new OwnTags(SELF, map, new DurableFile(this.folder.resolve("tags")));
 		ImageIndex index = new ImageIndex(map, (name) -> false, (name) -> "");
 		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
-				tags, index, new ImageIdFilter(map, () -> true), () -> 1000, List::of);
+				tags, index, new ImageIdFilter(map, () -> true), () -> 1000);
 	}
 
 }

@@ -4,10 +4,6 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.NodeFixtures;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.routing.FakeDocker;
 import com.deblox.dockermod.core.routing.RoutingCluster;
 import com.deblox.dockermod.core.routing.SharedCluster;
@@ -19,8 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.BDDMockito.willReturn;
-import static org.mockito.Mockito.spy;
 
 /**
  * Tests that a container with a failover policy goes only to hosts that can enforce it.
@@ -39,32 +33,17 @@ class GuardFilterTests {
 		guard(this.cluster.dockerA, 200, "false");
 		guard(this.cluster.dockerB, 200, "true");
 		guard(this.cluster.dockerC, 404, "{\"message\":\"page not found\"}");
-		assertThat(candidates(this.cluster.placement, "on-node-failure")).containsExactly(RoutingCluster.B);
+		assertThat(candidates("on-node-failure")).containsExactly(RoutingCluster.B);
 		guard(this.cluster.dockerB, 200, "false");
-		assertThatThrownBy(() -> candidates(this.cluster.placement, "on-node-failure")).hasMessageContainingAll(
-				"b: its guard does not run", "enable --now dockermod-guard", "c: it did not answer");
+		assertThatThrownBy(() -> candidates("on-node-failure")).hasMessageContainingAll("b: its guard does not run",
+				"enable --now dockermod-guard", "c: it did not answer");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "on-node-failure-or-split", "off" })
 	void candidatesForOtherContainersAskNoGuard(String policy) {
-		assertThat(candidates(this.cluster.placement, policy)).contains(RoutingCluster.A);
+		assertThat(candidates(policy)).contains(RoutingCluster.A);
 		assertThat(this.cluster.asked()).noneMatch((request) -> request.contains("guard"));
-	}
-
-	@Test
-	void candidatesWhenAMemberWouldIgnoreTheFailoverLabelNameIt() {
-		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		willReturn(List.of(nodes.get(RoutingCluster.A), NodeFixtures.lacking("c", Capability.FAILOVER_LABEL)))
-			.given(nodes)
-			.all();
-		Placement placement = this.cluster.placement(nodes);
-		ObjectNode spec = RoutingCluster.spec("alpine");
-		spec.putObject("Labels").put(Labels.FAILOVER_POLICY, "on-node-failure-or-split");
-		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
-		assertThatThrownBy(() -> placement.candidates(order)).hasMessageContainingAll(Labels.FAILOVER_POLICY,
-				"upgrade c first");
-		assertThat(candidates(placement, "on-node-failure-or-split")).contains(RoutingCluster.A);
 	}
 
 	private static void guard(FakeDocker docker, int status, String answer) {
@@ -73,10 +52,11 @@ class GuardFilterTests {
 					? docker.engine().answer(status, answer) : docker.execute(request));
 	}
 
-	private static List<NodeName> candidates(Placement placement, String policy) {
+	private List<NodeName> candidates(String policy) {
 		ObjectNode spec = RoutingCluster.spec("alpine");
 		spec.putArray("Env").add("reschedule:" + policy);
-		return placement.candidates(new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN))
+		return this.cluster.placement
+			.candidates(new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN))
 			.all();
 	}
 

@@ -122,7 +122,11 @@ public final class RoutingCluster {
 				this.names, new ExecLocator(this.nodeA.nodes, this.fanOut, this.deadlines),
 				new ListFanOut(this.fanOut, this.index::estimate, FakeCluster.TEMPORARY, FakeCluster.WATCH));
 		this.places = new PlaceClaims(this.claimed, this.nodeA.nodes);
-		this.placement = placement(this.nodeA.nodes);
+		this.placement = new Placement(this.nodeA.nodes, this.resolver, this.fanOut, this.deadlines, this.index,
+				IndexFixtures.resourceIndex(this.resources), this.places,
+				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE,
+						PlacementProperties.NewNetworks.LEAST_LOADED, List.of("/mnt/shared"),
+						List.of("org.testcontainers", "app=k3d")));
 		this.images = ImageFixtures.index();
 		// streams go to peers through their web servers, which these nodes lack
 		this.copies = new ImageCopier((node) -> dockers().stream()
@@ -130,14 +134,6 @@ public final class RoutingCluster {
 			.findFirst()
 			.orElseThrow()
 			.engine(), this.deadlines::pull, (pull) -> pull);
-	}
-
-	public Placement placement(Nodes nodes) {
-		return new Placement(nodes, this.resolver, this.fanOut, this.deadlines, this.index,
-				IndexFixtures.resourceIndex(this.resources), this.places,
-				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE,
-						PlacementProperties.NewNetworks.LEAST_LOADED, List.of("/mnt/shared"),
-						List.of("org.testcontainers", "app=k3d")));
 	}
 
 	public ContainerCreator creator() {

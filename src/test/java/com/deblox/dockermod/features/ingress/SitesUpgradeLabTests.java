@@ -82,7 +82,7 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 		assumeTrue(Files.exists(Visitor.TRAEFIK), "Traefik needs micromamba");
 		assumeTrue(Lab.hasLandlock());
 		Path old = build("55c2a311");
-		Path next = build("37198ba8");
+		Path next = build("59082e28");
 		install(old);
 		startSites(old);
 		String archive = deployAndBackUp(old);

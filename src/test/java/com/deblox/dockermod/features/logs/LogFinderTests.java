@@ -36,7 +36,6 @@ class LogFinderTests {
 			.willReturn(new ContainerSelection(List.of(new StreamedContainer(NODE, "web", "present")), List.of()));
 		ContainerIndex index = mock();
 		given(index.on(NODE, "present")).willReturn(present);
-		given(this.kept.areKeptBy(NODE)).willReturn(true);
 		this.finder = new LogFinder(containers, index, this.kept);
 	}
 
@@ -75,12 +74,6 @@ class LogFinderTests {
 		assertThat(since("4", cut).gaps())
 			.containsExactly("The log of node1/web is missing before 1970-01-01T00:00:05Z, because it was long");
 		assertThat(since("6", cut).gaps()).isEmpty();
-	}
-
-	@Test
-	void findNamesAnOlderHost() {
-		given(this.kept.areKeptBy(NODE)).willReturn(false);
-		assertThat(since("0").gaps()).singleElement().asString().startsWith("node1 has an older version");
 	}
 
 }

@@ -41,9 +41,7 @@ class NightlyUpgradeLabTests extends AbstractUpgradeLabTests {
 		lab.run("ingress");
 		String oldCommand = "dockermod() { " + System.getProperty("java.home")
 				+ "/bin/java -XX:TieredStopAtLevel=1 -jar " + old + "/dockermod.jar \"$@\"; }\n";
-		String build = release.equals("37198ba8")
-				? FireDrill.BUILD.replace("certificates domains-ca", "domains authority") : FireDrill.BUILD;
-		assertThat(shell(oldCommand + "FIRST=node1 SECOND=node3 PINNED=node3\n" + build + """
+		assertThat(shell(oldCommand + "FIRST=node1 SECOND=node3 PINNED=node3\n" + FireDrill.BUILD + """
 				docker exec wiki-db-1 sh -c 'echo monday >/data/day'
 				RESTIC_PASSWORD=test dockermod backups setup repository --try --keep-weeks 12 --directory .
 				dockermod backups run --directory .

@@ -102,7 +102,7 @@ class PreStopTests {
 
 	/** An older node would ignore the field, so its caller runs the hook. */
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "KEPT_LOGS | 'web {}, api {\"restarting\":[\"api\"]}'",
+	@CsvSource(delimiter = '|', value = { "LOST_DATA | 'web {}, api {\"restarting\":[\"api\"]}'",
 			"UPDATE_HOOKS | 'web {}, hook in api, api {}'" })
 	void updateLeavesTheHookToTheNodeOfTheContainerUnlessThatIsOlder(Capability lacking, String expected) {
 		run("api", "{}", "web:service_started:true");

@@ -103,7 +103,6 @@ public record ArchiveTransfer(Cluster cluster, DataHosts hosts, ToolContainers t
 	/** Lets another node restore what a helper of this one has unpacked. */
 	JsonNode passOn(UnpackedArchive unpacked, NodeName home, RestoreOptions options, Consumer<JsonNode> progress,
 			RequestContext context) {
-		RestoreForwarder.checkSkips(this.cluster, home, options);
 		return RestoreForwarder.send(this.cluster, home,
 				options.from(unpacked.volume().name()).addTo(RestoreForwarder.PATH), InputStream.nullInputStream(),
 				progress, context);

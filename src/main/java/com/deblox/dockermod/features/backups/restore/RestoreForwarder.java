@@ -9,7 +9,6 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import com.deblox.dockermod.features.moves.Moves;
@@ -37,16 +36,9 @@ public record RestoreForwarder(Cluster cluster, RoleRights rights) {
 			RequestContext context) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
-		checkSkips(this.cluster, target, options);
 		return send(this.cluster, target,
 				options.addTo(PATH).with(ANY_NODE, (node == null && options.starts()) ? true : null), tar, progress,
 				context);
-	}
-
-	static void checkSkips(Cluster cluster, NodeName target, RestoreOptions options) {
-		if (options.copy() == null && !options.skipped().isEmpty()) {
-			cluster.node(target.value()).require(Capability.RESTORE_SKIPS, "takes --skip only with --as");
-		}
 	}
 
 	static JsonNode send(Cluster cluster, NodeName target, DockerPath path, InputStream tar,

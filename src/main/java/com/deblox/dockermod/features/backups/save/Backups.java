@@ -244,13 +244,7 @@ public final class Backups {
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
 			RequestContext context, List<String> errors, BackupManifest manifest) {
 		Map<NodeName, String> lost = new LinkedHashMap<>();
-		List<NodeResponse> answers = askForPlans(found, mode, context);
-		answers.stream()
-			.filter((one) -> !(one instanceof NodeResponse.Failed failed
-					&& failed.failure().errorCode().isHostUnavailable()))
-			.forEach((one) -> this.expected.checkLiveKnown(Objects.requireNonNull(one.node()),
-					found.getFirst().order()));
-		Map<NodeName, BackupPlan.Summary> plans = summaries(answers, lost);
+		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), lost);
 		lost.forEach((node, reason) -> {
 			if (this.expected.needsNothingFrom(node, plans.values(), context)) {
 				manifest.addNote(node

@@ -13,10 +13,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.SavedContainer;
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
@@ -24,7 +22,6 @@ import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -197,26 +194,6 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 					.flatMap((one) -> new ConfigDrift(model, one).describe().stream())
 					.distinct()
 					.toList();
-	}
-
-	/** An older node would stop a service with this word, or call its label wrong. */
-	void checkLiveKnown(NodeName node, MoveOrder order) {
-		if (!this.hosts.nodes().lacking(Capability.LIVE_BACKUPS).contains(node)) {
-			return;
-		}
-		for (ContainerSummary row : this.hosts.open(node, RequestContext.ofNode())
-			.listContainers("status", "running")) {
-			boolean isSaved = switch (order.kind()) {
-				case MoveOrder.PROJECT -> row.label(Labels.PROJECT).equals(order.name())
-						&& (order.owner() == null || order.owner().equals(DataHost.owner(row)));
-				case MoveOrder.VOLUME -> row.volumes().anyMatch(order.name()::equals);
-				default -> row.name().equals(order.name());
-			};
-			if (isSaved && row.label(Labels.BACKUP).strip().equals(Labels.BACKUP_LIVE)) {
-				throw NodeCalls.older(node,
-						"does not know the label " + Labels.BACKUP + "=" + Labels.BACKUP_LIVE + " of " + row.name());
-			}
-		}
 	}
 
 	/** The files in a folder can be newer than the last deploy. */

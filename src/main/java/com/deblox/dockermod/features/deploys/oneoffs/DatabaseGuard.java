@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Engine;
@@ -104,11 +103,6 @@ record DatabaseGuard(Cluster cluster, ContainerIndex index, ProjectContainers co
 			.flatMap((entry) -> Stream.ofNullable(clientOf(entry.node(), RequestContext.ofNode()).find(entry.id())))
 			.filter(ContainerDetails::hasProcess)
 			.toList();
-	}
-
-	boolean hasDatabase(ContainerSummary replica, RequestContext context) {
-		EngineClient client = clientOf(ProjectContainers.nodeOf(replica), context);
-		return find(client.inspect(replica.id()), true, client).findAny().isPresent();
 	}
 
 	private Stream<MountPoint> find(ContainerDetails container, boolean isOfService, EngineClient client) {

@@ -23,8 +23,6 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
@@ -89,12 +87,6 @@ public final class OneOffs {
 		ContainerSummary replica = this.containers.findDeployed(project, command.service(), context).orElse(null);
 		if (replica != null) {
 			command.checkBeside(replica);
-			Node host = this.cluster.node(ProjectContainers.nodeOf(replica).value());
-			if (host.lacks(Capability.TASKS)
-					&& (command.detach() || command.repair() || this.guard.hasDatabase(replica, context))) {
-				throw NodeCalls.older(host.name(), command.detach() ? "cannot detach"
-						: "cannot protect the data of " + replica.name() + " from a one-off container");
-			}
 		}
 		else if (command.command().isEmpty() && command.entrypoint() == null) {
 			this.records.of(project, command.service())
@@ -171,22 +163,15 @@ public final class OneOffs {
 
 	private EngineResponse openTask(TaskContainers.Created created, ProjectId project, String name,
 			OneOffCommand command, RequestContext context) {
-		Node host = this.cluster.node(created.dockerInstance());
-		if (host.lacks(Capability.TASKS)) {
-			this.containers.client(context).removeWithVolumes(created.id());
-			throw NodeCalls.older(host.name(), LACK);
-		}
 		DockerPath path = ComposeVerb.ONE_OFF.path().with("name", name);
 		for (String folder : created.readOnly()) {
 			path = path.with("readOnly", folder);
 		}
-		return send(host.name(), path, project, command, context);
+		return send(this.cluster.node(created.dockerInstance()).name(), path, project, command, context);
 	}
 
 	private NodeName runnerOf(ProjectId project, RequestContext context) {
-		Node runner = this.cluster.node(this.places.runnerOfTask(project, context.caller()).value());
-		runner.require(Capability.TASKS, "cannot run a service that has no container");
-		return runner.name();
+		return this.cluster.node(this.places.runnerOfTask(project, context.caller()).value()).name();
 	}
 
 	private EngineResponse send(NodeName node, DockerPath path, ProjectId project, OneOffCommand command,

@@ -12,7 +12,6 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
@@ -38,7 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
@@ -127,19 +125,6 @@ class ExpectedDataTests {
 		assertThat(new ExpectedData(containers, this.resources, this.hosts, mock(), this.projects, mock(), mock(),
 				this.rules, mock())
 			.needsNothingFrom(lost, List.of(plan), RequestContext.ofNode())).isEqualTo(costsNothing);
-	}
-
-	@Test
-	void olderNodeGetsNoProjectWithTheWordLive() {
-		when(this.hosts.nodes().lacking(Capability.LIVE_BACKUPS)).thenReturn(List.of(SELF));
-		when(this.host.listContainers("status", "running")).thenReturn(List.of(new ContainerSummary(json(
-				"{'Names': ['/web'], 'Labels': {'dockermod.backup': 'live', 'com.docker.compose.project': 'p'}}"))));
-		ExpectedData expected = new ExpectedData(mock(), this.resources, this.hosts, mock(), this.projects, mock(),
-				mock(), this.rules, mock());
-		expected.checkLiveKnown(SELF, new MoveOrder("project", "other", null, null, null, List.of(), false));
-		assertThatThrownBy(
-				() -> expected.checkLiveKnown(SELF, new MoveOrder("project", "p", null, null, null, List.of(), false)))
-			.hasMessageContainingAll("b has an older version", "=live of web");
 	}
 
 	@Test
