@@ -4,7 +4,7 @@
   import Warning from '../shared/Warning.svelte';
 
   interface Finding {
-    severity: 'error' | 'warning';
+    severity: 'error' | 'warning' | 'hint';
     check: string;
     /** Empty for all nodes. */
     node: string;
@@ -16,7 +16,8 @@
   let examination = $state.raw<Promise<Finding[]>>();
 
   async function examine(): Promise<Finding[]> {
-    return (await node.json<{ findings: Finding[] }>('/cluster/doctor')).findings;
+    const { findings, hints = [] } = await node.json<{ findings: Finding[]; hints?: Finding[] }>('/cluster/doctor');
+    return [...findings, ...hints];
   }
 </script>
 
@@ -30,7 +31,7 @@
     {#await examination}
       <span class="soft">Examining …</span>
     {:then findings}
-      {#if findings?.length === 0}<Warning tone="good" text="Nothing is wrong with the cluster." />{/if}
+      {#if findings?.every((finding) => finding.severity === 'hint')}<Warning tone="good" text="Nothing is wrong with the cluster." />{/if}
       {#each findings ?? [] as finding, i (i)}
         {@const [line = '', rest] = finding.what.split(': ')}
         <Warning tone={finding.severity === 'error' ? 'bad' : 'warn'} text={line.includes(finding.node) ? line : `${finding.node}: ${line}`}>

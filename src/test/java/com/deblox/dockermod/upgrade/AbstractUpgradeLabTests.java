@@ -43,10 +43,11 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 	private static final int NO_SUCH_COMMIT = 3;
 
 	/** Everything that a node stores in the folder of its host. */
-	private static final List<String> STATE = List.of("members", "revoked-tokens", "neighbours", "image-tags",
-			"compose-projects", "compose-deploys", "compose-runs", "holds", "snapshots", "compose-secrets", "restarts",
-			"leftovers", "leases", "audit", "compose", "containers", "failed-updates", "host", "newest-container",
-			"cloned-containers", "other-hosts", "registry-logins", "ingress", "backups", "kept-logs", "lost-parts");
+	private static final List<String> STATE = List.of("members", "revoked-tokens", "neighbours", "addresses",
+			"image-tags", "compose-projects", "compose-deploys", "compose-runs", "holds", "snapshots",
+			"compose-secrets", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates",
+			"host", "newest-container", "cloned-containers", "other-hosts", "registry-logins", "ingress", "backups",
+			"kept-logs", "lost-parts");
 
 	/** The first releases do not work on the usual kinds of these hosts. */
 	private static final List<String> SPECIAL_HOSTS = List.of("node2", "node3");

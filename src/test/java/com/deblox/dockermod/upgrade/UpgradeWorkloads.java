@@ -164,7 +164,10 @@ final class UpgradeWorkloads {
 
 	}
 
-	/** The containers of an overlay reach each other by name. */
+	/**
+	 * The containers of an overlay reach each other by name, and no node takes a chosen
+	 * address for a fixed one.
+	 */
 	static final class Overlay implements UpgradeFeature {
 
 		private final List<String> servers = new ArrayList<>();
@@ -178,6 +181,7 @@ final class UpgradeWorkloads {
 			}
 			String name = "server" + round;
 			run(via, name, "--network wide -h " + name + " -e constraint:node==" + host.name(), OverlayLab.SERVE);
+			assertThat(inspect(via, name).findValuesAsString("IPv4Address")).as("fixed addresses").isEmpty();
 			this.servers.add(name);
 			this.clients.putIfAbsent(host, name);
 		}

@@ -10,6 +10,7 @@ import com.deblox.dockermod.cluster.membership.LoopbackMember;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.ShardFixtures;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
@@ -41,7 +42,8 @@ public final class TrackedContainers {
 		Nodes nodes = member.nodes();
 		IdentityGuard identity = member.identity(nodes);
 		this.tracker = new ContainerTracker(self, engine, identity, this.map, JsonMapper.shared(), (id) -> null,
-				(id) -> null, IndexFixtures.host(nodes, identity, member.notices(), this.map), Clock.systemUTC());
+				(id) -> null, IndexFixtures.host(nodes, identity, member.notices(), this.map), Clock.systemUTC(),
+				new ChosenAddresses(engine));
 	}
 
 	public static CompactSerializer<?> serializer() {

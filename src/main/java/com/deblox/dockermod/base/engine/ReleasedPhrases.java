@@ -25,6 +25,9 @@ public final class ReleasedPhrases {
 	/** Begins a problem of an overlay that concerns only one container. */
 	public static final String OF_CONTAINER = "the container ";
 
+	/** Makes such a problem a hint. Older nodes show it as a warning. */
+	public static final String NO_LASTING_ADDRESS = " no lasting address in a spread network: ";
+
 	/** The reason of a problem, which quotes no daemon. */
 	public static final String OUT_OF_MEMORY = "it ran out of memory";
 

@@ -36,7 +36,11 @@ public record Finding(Severity severity, String check, String node, String what,
 	}
 
 	public static Finding of(JsonNode json) {
-		Severity severity = json.path("severity").asString("").equals("error") ? Severity.ERROR : Severity.WARNING;
+		Severity severity = switch (json.path("severity").asString("")) {
+			case "error" -> Severity.ERROR;
+			case "hint" -> Severity.HINT;
+			default -> Severity.WARNING;
+		};
 		return new Finding(severity, json.path("check").asString(""), json.path("node").asString(""),
 				json.path("what").asString(""), json.path("why").asString(""), json.path("fix").asString(""));
 	}
@@ -50,7 +54,10 @@ public record Finding(Severity severity, String check, String node, String what,
 		ERROR,
 
 		/** Something works, but not as people expect. */
-		WARNING
+		WARNING,
+
+		/** Something works as before, and could be better. It changes no exit status. */
+		HINT
 
 	}
 

@@ -22,6 +22,11 @@ public final class Labels {
 	/** {@code True} for a container of {@code compose run}, else {@code False}. */
 	public static final String ONE_OFF = "com.docker.compose.oneoff";
 
+	/**
+	 * Marks a container that compose has created in the place of one that stops first.
+	 */
+	public static final String COMPOSE_REPLACE = "com.docker.compose.replace";
+
 	/** The number of a replica in its service. */
 	public static final String NUMBER = "com.docker.compose.container-number";
 

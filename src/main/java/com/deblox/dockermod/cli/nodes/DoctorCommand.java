@@ -110,6 +110,7 @@ public final class DoctorCommand implements Callable<Integer> {
 			ObjectNode report = JsonNodeFactory.instance.objectNode();
 			ArrayNode list = report.putArray("findings");
 			findings.forEach((finding) -> list.add(finding.json()));
+			report.set("hints", cluster.path("hints").isArray() ? cluster.path("hints") : report.arrayNode());
 			report.set("nodes", cluster.path("nodes").isArray() ? cluster.path("nodes") : report.arrayNode());
 			if (this.testWebhook) {
 				report.put("webhookDelivered", sender != null);
@@ -120,6 +121,7 @@ public final class DoctorCommand implements Callable<Integer> {
 			if (sender != null) {
 				this.parent.out().print("The webhook took a test message from " + sender + ".");
 			}
+			cluster.path("hints").forEach((hint) -> DoctorReport.print(Finding.of(hint), this.parent.out()));
 			new DoctorReport(findings).print(cluster.path("nodes").size(), this.parent.out());
 		}
 		return new DoctorReport(findings).status();

@@ -12,16 +12,18 @@ import com.deblox.dockermod.cli.ExitStatus;
 public record DoctorReport(List<Finding> findings) {
 
 	public void print(int nodes, LinePrinter out) {
-		for (Finding finding : this.findings) {
-			out.print((isError(finding) ? "ERROR    " : "WARNING  ") + finding.what());
-			out.print("         " + finding.why());
-			out.print("         Fix: " + finding.fix());
-			out.print("");
-		}
+		this.findings.forEach((finding) -> print(finding, out));
 		long errors = this.findings.stream().filter(DoctorReport::isError).count();
 		out.printNow((this.findings.isEmpty() ? "No problems found"
 				: "Errors: " + errors + ", warnings: " + (this.findings.size() - errors)) + "; nodes checked: " + nodes
 				+ ".");
+	}
+
+	public static void print(Finding finding, LinePrinter out) {
+		out.print("%-9s%s".formatted(finding.severity(), finding.what()));
+		out.print("         " + finding.why());
+		out.print("         Fix: " + finding.fix());
+		out.print("");
 	}
 
 	private static boolean isError(Finding finding) {

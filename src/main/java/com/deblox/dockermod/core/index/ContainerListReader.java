@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.ContainerOwners;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamReadException;
@@ -38,7 +39,10 @@ final class ContainerListReader {
 
 	private final ContainerOwners owners;
 
-	ContainerListReader(JsonMapper json, NodeName node, ContainerOwners owners) {
+	private final ChosenAddresses chosen;
+
+	ContainerListReader(JsonMapper json, NodeName node, ContainerOwners owners, ChosenAddresses chosen) {
+		this.chosen = chosen;
 		this.json = json;
 		this.node = node;
 		this.owners = owners;
@@ -108,6 +112,11 @@ final class ContainerListReader {
 	private Map<String, String> labels(ListedContainer container) {
 		// the label can come from the image
 		container.labels.computeIfPresent(Caller.OWNER, (label, claimed) -> this.owners.ownerOf(container.id));
+		for (String address : container.addresses) {
+			if (!this.chosen.isChosen(container.id, address)) {
+				container.traits.add(ReplicaTrait.FIXED_ADDRESS);
+			}
+		}
 		if (container.isOfCompose) {
 			container.labels.put(ReplicaTrait.KEY, ReplicaTrait.write(container.traits));
 		}

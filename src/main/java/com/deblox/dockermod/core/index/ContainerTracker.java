@@ -26,6 +26,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.ContainerOwners;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.deblox.dockermod.core.recreation.RecordedImages;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,6 +58,8 @@ final class ContainerTracker implements MeterBinder {
 
 	private final OriginalImageNames imageNames;
 
+	private final ChosenAddresses chosen;
+
 	private final HostChanges host;
 
 	private final JsonMapper json;
@@ -74,13 +77,15 @@ final class ContainerTracker implements MeterBinder {
 	private final LongAdder removed = new LongAdder();
 
 	ContainerTracker(NodeName self, Engine engine, IdentityGuard identity, ShardedMap<ContainerEntry> map,
-			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock) {
+			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock,
+			ChosenAddresses chosen) {
+		this.chosen = chosen;
 		this.imageNames = new OriginalImageNames(engine, images);
 		this.self = self;
 		this.engine = engine;
 		this.identity = identity;
 		this.map = map;
-		this.reader = new ContainerListReader(json, self, owners);
+		this.reader = new ContainerListReader(json, self, owners, chosen);
 		this.host = host;
 		this.json = json;
 		this.clock = clock;
@@ -116,6 +121,7 @@ final class ContainerTracker implements MeterBinder {
 		this.listTimes.add(Duration.between(began, this.clock.instant()), actual.size());
 		write(known, actual, true);
 		this.imageNames.forgetAllBut(actual.keySet());
+		this.chosen.retain(actual::containsKey);
 		this.comparisons.increment();
 		return missing(changes, actual);
 	}

@@ -17,6 +17,7 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.deblox.dockermod.core.recreation.RecordedImages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,9 +78,10 @@ class IndexConfiguration {
 
 	@Bean
 	ContainerTracker tracker(DockerEngine engine, IdentityGuard identity, ShardedMap<ContainerEntry> containers,
-			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock) {
+			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock,
+			ChosenAddresses chosen) {
 		return new ContainerTracker(host.nodes().self(), engine, identity, containers, json, owners, images, host,
-				clock);
+				clock, chosen);
 	}
 
 	@Bean

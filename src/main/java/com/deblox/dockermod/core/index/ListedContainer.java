@@ -44,6 +44,9 @@ final class ListedContainer {
 
 	final List<String> networks = new ArrayList<>();
 
+	/** Its IPv4 addresses that a user has fixed, or a node has chosen. */
+	final List<String> addresses = new ArrayList<>();
+
 	/** The sources of its binds, and the names of its volumes. */
 	final List<String> mounts = new ArrayList<>();
 
@@ -117,7 +120,12 @@ final class ListedContainer {
 
 	private void readEndpoint(String field) {
 		if (field.equals("IPAMConfig")) {
-			forEachField((name) -> note(ReplicaTrait.FIXED_ADDRESS, name.endsWith("Address") && !text().isEmpty()));
+			forEachField((name) -> {
+				note(ReplicaTrait.FIXED_ADDRESS, name.equals("IPv6Address") && !text().isEmpty());
+				if (name.equals("IPv4Address") && !text().isEmpty()) {
+					this.addresses.add(text());
+				}
+			});
 		}
 	}
 

@@ -23,6 +23,11 @@ class NetworksConfiguration {
 	}
 
 	@Bean
+	ChosenAddresses chosenAddresses(DockerEngine daemon) {
+		return new ChosenAddresses(daemon);
+	}
+
+	@Bean
 	FreeSubnets freeSubnets(DockerEngine daemon, NetworksProperties properties, OverlayProperties overlays) {
 		return new FreeSubnets(daemon, properties.ranges(), overlays.ranges(), Path.of("/proc/net/route"));
 	}

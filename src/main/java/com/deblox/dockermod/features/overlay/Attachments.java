@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.overlay;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -85,6 +86,33 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 			.flatMap((network) -> Stream.concat(Stream.of(network.overlay()),
 					this.directory.copies(network.name(), network.id()).values().stream()))
 			.anyMatch((copy) -> copy.gateway().equals(address));
+	}
+
+	/**
+	 * Returns the specs of a new container's endpoints in overlays, and adds those that
+	 * the daemon would add.
+	 */
+	Map<LocalNetwork, ObjectNode> endpointsOf(ObjectNode spec) {
+		CreateRequest request = new CreateRequest(spec);
+		Map<LocalNetwork, ObjectNode> endpoints = new LinkedHashMap<>();
+		// the daemon connects the network of the mode only if the spec has no endpoint
+		for (String name : request.endpoints().isEmpty() ? List.of(request.settings().networkMode())
+				: List.copyOf(request.endpoints().propertyNames())) {
+			LocalNetwork network = this.local.find(name);
+			if (network != null) {
+				endpoints.put(network, objectIn(objectIn(objectIn(spec, "NetworkingConfig"), "EndpointsConfig"), name));
+			}
+		}
+		return endpoints;
+	}
+
+	/**
+	 * Returns the object in a field of a spec, and adds it if it is missing. For any
+	 * other value, which the daemon refuses, it returns an object outside the spec.
+	 */
+	static ObjectNode objectIn(ObjectNode spec, String field) {
+		return (spec.hasNonNull(field) && !spec.path(field).isObject()) ? spec.objectNode()
+				: spec.withObjectProperty(field);
 	}
 
 	/** Checks the addresses in the spec of one endpoint, and hides its aliases. */

@@ -31,6 +31,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -62,6 +63,8 @@ final class NameMasks {
 
 	private final LocalSegments local;
 
+	private final LastingAddresses addresses;
+
 	private final Engine daemon;
 
 	/**
@@ -70,13 +73,16 @@ final class NameMasks {
 	 */
 	private final List<ReentrantLock> locks = Stream.generate(ReentrantLock::new).limit(64).toList();
 
-	NameMasks(Attachments attachments, Engine daemon) {
+	NameMasks(Attachments attachments, LastingAddresses addresses, Engine daemon) {
+		this.addresses = addresses;
 		this.attachments = attachments;
 		this.local = attachments.local();
 		this.daemon = daemon;
 	}
 
-	/** Adds the masks to a container before its first start. */
+	/**
+	 * Adds the masks to a container before its first start, and settles its addresses.
+	 */
 	void beforeStart(String reference, Engine next) {
 		if (!canBeInOverlay(reference)) {
 			return;
@@ -103,21 +109,44 @@ final class NameMasks {
 			// reconnection could lose it
 			return;
 		}
+		container.endpoints().forEachEntry((name, endpoint) -> {
+			LocalNetwork overlay = this.local.find(name);
+			if (overlay != null && canReconnect(endpoint) && this.addresses.isTaken(container, overlay)) {
+				endpoint.withObjectProperty("IPAMConfig").remove("IPv4Address");
+				reconnect(container, name, reconnection);
+			}
+		});
 		for (Missing missing : findMissing(container, (name) -> network(client, name))) {
-			// reconnect only an endpoint without a chosen MAC address, because the daemon
-			// accepts one only at the create
-			if (missing.endpoint().path("MacAddress").asString("").isEmpty()) {
-				ObjectNode endpoint = missing.endpoint()
-					.deepCopy()
-					.retain("IPAMConfig", "Links", "Aliases", "DriverOpts", "GwPriority");
-				add(missing, endpoint);
-				reconnection.replace(missing.network(), endpoint);
-				this.local.refresh(reconnection.id());
+			if (canReconnect(missing.endpoint())) {
+				add(missing, missing.endpoint());
+				reconnect(container, missing.network(), reconnection);
 			}
 			else {
 				refuseCollision(client, missing);
 			}
 		}
+	}
+
+	/** The daemon accepts a chosen MAC address only at the create. */
+	private static boolean canReconnect(JsonNode endpoint) {
+		return endpoint.path("MacAddress").asString("").isEmpty();
+	}
+
+	/**
+	 * Gives the daemon a changed endpoint of an inspected container. No other container
+	 * gets its address meanwhile, and it gets one if it has lost its chosen one.
+	 */
+	private void reconnect(ContainerDetails container, String network, Reconnection reconnection) {
+		ObjectNode endpoint = container.endpoints()
+			.withObjectProperty(network)
+			.retain("IPAMConfig", "Links", "Aliases", "DriverOpts", "GwPriority");
+		LocalNetwork overlay = ChosenAddresses.isMarked(endpoint) ? this.local.find(network) : null;
+		this.addresses.give(new Applicant(container.name(), container),
+				(overlay != null) ? Map.of(overlay, endpoint) : Map.of(), () -> {
+					reconnection.replace(network, endpoint);
+					return endpoint;
+				});
+		this.local.refresh(container.id());
 	}
 
 	private void refuseCollision(EngineClient client, Missing missing) {

@@ -48,6 +48,8 @@ public final class OverlayCheck {
 	/** The wait for the probes of the other hosts, which check at about the same time. */
 	private static final Duration OTHER_PROBES = Duration.ofMillis(500);
 
+	private static final Duration LIST_TIME = Duration.ofSeconds(1);
+
 	private final FreeSubnets subnets;
 
 	private final OverlayProperties properties;
@@ -60,6 +62,8 @@ public final class OverlayCheck {
 
 	private final NameMasks masks;
 
+	private final LastingAddresses addresses;
+
 	/**
 	 * Whether somebody has asked this host for an overlay. Until then, a cluster without
 	 * overlays skips the check.
@@ -67,7 +71,8 @@ public final class OverlayCheck {
 	private volatile boolean isWanted;
 
 	OverlayCheck(FreeSubnets subnets, OverlayProperties properties, Attachments attachments, Overlays overlays,
-			Neighbour.Transport transport, NameMasks masks) {
+			Neighbour.Transport transport, NameMasks masks, LastingAddresses addresses) {
+		this.addresses = addresses;
 		this.subnets = subnets;
 		this.properties = properties;
 		this.attachments = attachments;
@@ -148,6 +153,7 @@ public final class OverlayCheck {
 			problems.addAll(ForwardPolicy.findProblems(this.subnets.daemon()));
 			problems.addAll(unreached);
 			problems.addAll(this.masks.findCollisions(Deadline.in(PROBE_TIME)));
+			problems.addAll(this.addresses.findHints(Deadline.in(LIST_TIME)));
 		}
 		if (!all.isEmpty()) {
 			problems.addAll(new DnsSettings(this.attachments.resolvers()).findProblems());
@@ -161,6 +167,11 @@ public final class OverlayCheck {
 			int colon = problem.lastIndexOf(": ");
 			String what = "On " + node + ", " + ((colon < 0) ? problem : problem.substring(0, colon));
 			String fix = (colon < 0) ? "look into its log: journalctl -u dockermod" : problem.substring(colon + 2);
+			if (problem.contains(ReleasedPhrases.NO_LASTING_ADDRESS)) {
+				return new Finding(Finding.Severity.HINT, "overlay", node, what,
+						"Such a container can get another address at each start. It gets a lasting one when it is next replaced.",
+						fix);
+			}
 			return problem.startsWith(ReleasedPhrases.OF_CONTAINER) ? Finding.warning("overlay", node, what,
 					"This container can miss a service, or reach a wrong one.", fix)
 					: Finding.error("overlay", node, what, "Spread networks do not work there.", fix);

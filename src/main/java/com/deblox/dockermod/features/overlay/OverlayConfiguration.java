@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.deblox.dockermod.core.traffic.Departures;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -49,8 +50,15 @@ class OverlayConfiguration {
 	}
 
 	@Bean
-	NameMasks nameMasks(Attachments attachments, DockerEngine daemon) {
-		return new NameMasks(attachments, daemon);
+	LastingAddresses lastingAddresses(DockerEngine daemon, OverlayDirectory directory, LocalSegments local,
+			ChosenAddresses chosen, StateFiles files) {
+		return new LastingAddresses(daemon, directory.self(), local, chosen,
+				new AddressLedger(files.inCache("addresses")));
+	}
+
+	@Bean
+	NameMasks nameMasks(Attachments attachments, LastingAddresses addresses, DockerEngine daemon) {
+		return new NameMasks(attachments, addresses, daemon);
 	}
 
 }

@@ -9,8 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.NetworkDetails;
+import com.deblox.dockermod.base.client.Refusal;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -24,6 +27,7 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.OverlayHost;
 import com.deblox.dockermod.core.networks.OverlayProperties;
@@ -42,9 +46,10 @@ public final class OverlayFilter implements EngineFilter {
 	private static final Set<String> CHANGES = Set.of("POST /containers/{id}/start", "POST /containers/{id}/stop",
 			"POST /containers/{id}/restart", "POST /containers/{id}/rename", "DELETE /containers/{id}");
 
-	private static final Set<String> OTHERS = Set.of("GET /containers/{id}/json", "POST /containers/create",
-			"POST /networks/create", "DELETE /networks/{id}", "POST /networks/{id}/connect",
-			"POST /networks/{id}/disconnect", "GET /networks/overlay/host", "GET /networks/overlay/report");
+	private static final Set<String> OTHERS = Set.of("GET /containers/json", "GET /system/df",
+			"GET /containers/{id}/json", "POST /containers/create", "POST /networks/create", "DELETE /networks/{id}",
+			"POST /networks/{id}/connect", "POST /networks/{id}/disconnect", "GET /networks/overlay/host",
+			"GET /networks/overlay/report");
 
 	private static final Map<String, List<String>> JSON = Map.of("Content-Type", List.of("application/json"));
 
@@ -62,6 +67,10 @@ public final class OverlayFilter implements EngineFilter {
 
 	private final NameMasks masks;
 
+	private final LastingAddresses addresses;
+
+	private final ChosenAddresses chosen;
+
 	private final LocalSegments local;
 
 	private final NodeName self;
@@ -73,7 +82,9 @@ public final class OverlayFilter implements EngineFilter {
 	private final ReentrantLock creation = new ReentrantLock();
 
 	OverlayFilter(Overlays overlays, Attachments attachments, OverlayCheck check, OverlayProperties properties,
-			NameMasks masks) {
+			NameMasks masks, LastingAddresses addresses, ChosenAddresses chosen) {
+		this.addresses = addresses;
+		this.chosen = chosen;
 		this.overlays = overlays;
 		this.attachments = attachments;
 		this.check = check;
@@ -92,17 +103,25 @@ public final class OverlayFilter implements EngineFilter {
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		return switch (request.operation().name()) {
 			// also on a host without overlays: a stopped container can outlive its own
-			case "GET /containers/{id}/json" -> MaskLinks.hide(Aliases.show(next.execute(request)));
+			case "GET /containers/{id}/json" ->
+				ChosenAddresses.hide(MaskLinks.hide(Aliases.show(next.execute(request))));
+			case "GET /containers/json", "GET /system/df" -> list(request, next);
 			case "POST /containers/{id}/start", "POST /containers/{id}/restart" -> start(request, next);
-			case "POST /containers/create" -> createContainer(request, next);
+			case "POST /containers/create" -> createContainer(ChosenAddresses.withoutMarks(request), next);
 			case "POST /networks/create" -> createNetwork(request, next);
 			case "DELETE /networks/{id}" -> removeNetwork(request, next);
-			case "POST /networks/{id}/connect", "POST /networks/{id}/disconnect" -> connect(request, next);
+			case "POST /networks/{id}/connect", "POST /networks/{id}/disconnect" ->
+				connect(ChosenAddresses.withoutMarks(request), next);
 			case "GET /networks/overlay/host" ->
 				EngineResponse.json(this.self, this.check.describe(networksIn(request), request));
 			case "GET /networks/overlay/report" -> report(request);
 			default -> publish(request.path().containerReference(), false, next.execute(request));
 		};
+	}
+
+	private EngineResponse list(EngineRequest request, Engine next) {
+		boolean hasNone = this.local.networks().isEmpty() && !isUnsure() && !this.chosen.hasAny();
+		return hasNone ? next.execute(request) : this.chosen.hideInList(next.execute(request), request);
 	}
 
 	private static Set<String> networksIn(EngineRequest request) {
@@ -219,7 +238,8 @@ public final class OverlayFilter implements EngineFilter {
 		String name = DockerFormat.withoutSlash(Objects.toString(request.path().parameter("name"), ""));
 		networks.forEach((network) -> warnings.addAll(this.masks.findWarnings(name, spec, network)));
 		NodeResponse.Answered created = NodeResponse.Answered
-			.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
+			.of(this.addresses.give(new Applicant(name, new CreateRequest(spec)), this.attachments.endpointsOf(spec),
+					() -> send(request, spec, next)));
 		return publish(Objects.toString(created.createdId(), ""), true,
 				DockerFormat.withWarnings(created.toResponse(), warnings));
 	}
@@ -227,7 +247,7 @@ public final class OverlayFilter implements EngineFilter {
 	private EngineResponse start(EngineRequest request, Engine next) {
 		String container = request.path().containerReference();
 		this.masks.beforeStart(container, next);
-		return publish(container, false, next.execute(request));
+		return publish(container, false, this.addresses.explain(next.execute(request)));
 	}
 
 	private EngineResponse connect(EngineRequest request, Engine next) {
@@ -246,8 +266,22 @@ public final class OverlayFilter implements EngineFilter {
 		if (network == null && !hasMasks) {
 			return next.execute(request);
 		}
-		return publish(body.path("Container").asString(""), true,
-				next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(body))));
+		String reference = body.path("Container").asString("");
+		ContainerDetails container = (connects && network != null && !reference.isEmpty())
+				? EngineClient.ofNode(next, LINK_TIME).onRefusal(Refusal.BROKE_OFF).find(reference) : null;
+		if (network == null || container == null || container.endpoints().has(network.name())) {
+			// the daemon does not change an endpoint in a second connect
+			return publish(reference, true, send(request, body, next));
+		}
+		EngineResponse response = this.addresses.give(new Applicant(container.name(), container),
+				Map.of(network, Attachments.objectIn(body, "EndpointConfig")), () -> send(request, body, next));
+		// its address can be one that was fixed before, or the other way round
+		this.chosen.retain((id) -> !id.equals(container.id()));
+		return publish(container.id(), true, this.addresses.explain(response));
+	}
+
+	private static EngineResponse send(EngineRequest request, ObjectNode body, Engine next) {
+		return next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(body)));
 	}
 
 	/**

@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,8 +99,10 @@ public final class ClusterCheck {
 			.map((answer) -> new Examined(answer.report().node(), answer.report().member(), answer.report().version(),
 					answer.report().engineId(), answer.ahead().toMillis()))
 			.toList();
-		Stream<Finding> findings = Stream.concat(Diagnosis.of(report).stream(), this.otherFindings.get().stream());
-		return new Result(nodes, findings.map(Finding::json).toList());
+		List<Finding> all = Stream.concat(Diagnosis.of(report).stream(), this.otherFindings.get().stream()).toList();
+		Predicate<Finding> isHint = (finding) -> finding.severity() == Finding.Severity.HINT;
+		return new Result(nodes, all.stream().filter(isHint.negate()).map(Finding::json).toList(),
+				all.stream().filter(isHint).map(Finding::json).toList());
 	}
 
 	ClusterReport report() {
@@ -196,8 +199,12 @@ public final class ClusterCheck {
 		return PortProbe.outcomes(missing, PortProbe::failure);
 	}
 
-	/** The result of an examination. */
-	public record Result(List<Examined> nodes, List<ObjectNode> findings) {
+	/**
+	 * The result of an examination.
+	 *
+	 * @param hints apart from the findings, which scripts and older commands count
+	 */
+	public record Result(List<Examined> nodes, List<ObjectNode> findings, List<ObjectNode> hints) {
 	}
 
 	/** A node that has answered. */

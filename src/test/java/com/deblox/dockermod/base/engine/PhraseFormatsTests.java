@@ -17,6 +17,7 @@ class PhraseFormatsTests {
 		assertThat(ReleasedPhrases.WAS_FIRST).isEqualTo(", which was here first");
 		assertThat(ReleasedPhrases.IS_LOST).isEqualTo(", which is lost");
 		assertThat(ReleasedPhrases.OF_CONTAINER).isEqualTo("the container ");
+		assertThat(ReleasedPhrases.NO_LASTING_ADDRESS).isEqualTo(" no lasting address in a spread network: ");
 		assertThat(ReleasedPhrases.OUT_OF_MEMORY).isEqualTo("it ran out of memory");
 		assertThat(ReleasedPhrases.ENDED).isEqualTo("its command ended with ");
 		assertThat(ReleasedPhrases.HEALTHY).isEqualTo("Healthy");

@@ -7,8 +7,11 @@ import java.util.Objects;
 import java.util.Random;
 
 import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +41,7 @@ class ContainerListReaderTests {
 			            "com.docker.compose.service": "web", "secret": "hidden", "dockermod.request": "1"}}""";
 
 	private final ContainerListReader reader = new ContainerListReader(JsonMapper.shared(), NODE,
-			(id) -> id.equals("abc") ? "ann" : null);
+			(id) -> id.equals("abc") ? "ann" : null, new ChosenAddresses(ContainerListReaderTests::inspect));
 
 	@Test
 	void readKnowsThePathsThatNoMountWrites() {
@@ -71,13 +74,22 @@ class ContainerListReaderTests {
 						  "NetworkSettings":{"Networks":{"net":{"IPAMConfig":{"IPv4Address":"10.0.0.9"}}}}},
 						 {"Id":"free","Labels":{"com.docker.compose.oneoff":"False","com.docker.swarm.constraints":"[\\"a==~b\\"]"},
 						  "Ports":[{"PrivatePort":80}],"Mounts":[{"Type":"volume","Name":"data"}],
-						  "NetworkSettings":{"Networks":{"net":{"IPAMConfig":{},"IPAddress":"10.0.0.8"}}}}]"""
+						  "NetworkSettings":{"Networks":{"net":{"IPAMConfig":{"IPv4Address":"10.0.0.8"}},"other":{"IPAMConfig":{}}}}}]"""
 					.formatted("a".repeat(64)));
 		assertThat(ReplicaTrait.of(Objects.requireNonNull(entries.get("tied")))).containsExactly(ReplicaTrait.values());
 		assertThat(Objects.requireNonNull(entries.get("tied")).labels()).as("the names that other versions read")
 			.containsEntry("dockermod.traits",
 					"ONE_OFF,ANONYMOUS_VOLUME,PUBLISHED_PORT,FIXED_ADDRESS,CONSTRAINT,AFFINITY");
 		assertThat(ReplicaTrait.of(Objects.requireNonNull(entries.get("free")))).isEmpty();
+	}
+
+	/** A user has fixed one address, and a node has chosen the other. */
+	private static EngineResponse inspect(EngineRequest request) {
+		return EngineResponse.json(NODE, JsonMapper.shared()
+			.readTree(
+					"""
+							{"NetworkSettings": {"Networks": {"fixed": {"IPAMConfig": {"IPv4Address": "10.0.0.9"}},
+							"net": {"IPAMConfig": {"IPv4Address": "10.0.0.8"}, "DriverOpts": {"dockermod.address": "chosen"}}}}}"""));
 	}
 
 	@Test

@@ -19,6 +19,7 @@ import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
@@ -73,7 +74,8 @@ class ContainerTrackerTests {
 	void reset() {
 		this.map = IndexFixtures.containers("node1");
 		this.tracker = new ContainerTracker(new NodeName("node1"), node.engine, node.identity, this.map,
-				JsonMapper.shared(), (id) -> null, (id) -> null, IndexFixtures.host(node, this.map), this.clock);
+				JsonMapper.shared(), (id) -> null, (id) -> null, IndexFixtures.host(node, this.map), this.clock,
+				new ChosenAddresses(node.engine));
 		this.map.addListener((id, before, now) -> this.written.add(id));
 		node.engine.asked.clear();
 		node.engine.answers(200, "[" + A + "," + B + "]");
@@ -310,7 +312,8 @@ class ContainerTrackerTests {
 			ShardedMap<ContainerEntry> containers = IndexFixtures.containers("node1");
 			later.engine.answers(200, "[" + A + "]");
 			new ContainerTracker(new NodeName("node1"), later.engine, later.identity, containers, JsonMapper.shared(),
-					(id) -> null, (id) -> null, IndexFixtures.host(later, containers), this.clock)
+					(id) -> null, (id) -> null, IndexFixtures.host(later, containers), this.clock,
+					new ChosenAddresses(node.engine))
 				.reconcile(Map.of());
 			assertThat(containers.all().size()).isZero();
 		}

@@ -18,6 +18,7 @@ import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardFixtures;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,7 @@ class IndexBurstTests {
 			this.trigger = new TrackerTrigger(
 					new ContainerTracker(node.nodes.self(), node.engine, node.identity, this.containers,
 							JsonMapper.shared(), (id) -> null, (id) -> null, IndexFixtures.host(node, this.containers),
-							Clock.systemUTC()),
+							Clock.systemUTC(), new ChosenAddresses(node.engine)),
 					resourceTracker, new IndexProperties(Duration.ofHours(1)), Clock.systemUTC(), TaskClock::new);
 			node.engine.answers(this::list);
 			this.trigger.start();

@@ -23,6 +23,7 @@ import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -282,7 +283,8 @@ class TrackerTriggerTests {
 	private TrackerTrigger trigger(Supplier<TaskClock> timers) {
 		return new TrackerTrigger(
 				new ContainerTracker(new NodeName("node1"), this.docker, node.identity, this.map, JsonMapper.shared(),
-						(id) -> null, (id) -> null, IndexFixtures.host(node, this.map), clock),
+						(id) -> null, (id) -> null, IndexFixtures.host(node, this.map), clock,
+						new ChosenAddresses(node.engine)),
 				resourceTracker(), new IndexProperties(Duration.ofHours(1)), clock, timers);
 	}
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.Subnet;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +54,8 @@ class NameMasksTests {
 
 	private final ObjectNode proxy = json("{\"Name\": \"proxy\"}");
 
-	private final Map<String, JsonNode> objects = new HashMap<>(Map.of(ID, this.app, "proxy", this.proxy));
+	private final Map<String, JsonNode> objects = new HashMap<>(
+			Map.of(ID, this.app, "proxy", this.proxy, "json", JsonMapper.shared().createArrayNode()));
 
 	private final List<String> changes = new ArrayList<>();
 
@@ -62,7 +64,7 @@ class NameMasksTests {
 	private final OverlayDirectory directory = mock();
 
 	private final NameMasks masks = new NameMasks(new Attachments(this.local, mock(), this.directory, mock()),
-			this::answer);
+			new LastingAddresses(this::answer, NODE, this.local, mock(), mock()), this::answer);
 
 	@BeforeEach
 	void describeHost() {
@@ -82,6 +84,16 @@ class NameMasksTests {
 		assertThat(endpoint("proxy")).isEqualTo(json("""
 				{"Aliases": ["site"], "IPAMConfig": {"IPv4Address": "172.20.0.9"},
 				"Links": ["dockermod-mask.invalid:db", "db:db.proxy"]}"""));
+	}
+
+	@Test
+	void beforeStartKeepsAChosenAddressInAReconnection() {
+		this.app.withObject("/Config").put("Hostname", "site");
+		ChosenAddresses.write(endpoint("blog"), "10.9.0.254");
+		start();
+		assertThat(this.changes).contains("disconnect blog");
+		assertThat(endpoint("blog").at("/IPAMConfig/IPv4Address").asString()).isEqualTo("10.9.0.254");
+		assertThat(ChosenAddresses.isMarked(endpoint("blog"))).isTrue();
 	}
 
 	@Test

@@ -139,6 +139,9 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		ContainerDetails old = slot.old();
 		if (old != null) {
 			AnonymousVolumes.inherit(old, this.template.image(), spec);
+			if (slot.stopsFirst()) {
+				labels.put(Labels.COMPOSE_REPLACE, old.id());
+			}
 		}
 
 		this.template.earlyChecks().accept(spec, old);
@@ -192,8 +195,10 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 * The place of one replica.
 	 *
 	 * @param old the container that has it now, or {@code null}
+	 * @param stopsFirst whether that one stops before the new one starts, which can then
+	 * have its address
 	 */
-	record Slot(int number, @Nullable ContainerDetails old) {
+	record Slot(int number, @Nullable ContainerDetails old, boolean stopsFirst) {
 
 	}
 

@@ -124,7 +124,7 @@ final class ServiceRollout {
 		add(IntStream.iterate(1, (number) -> number + 1)
 			.filter((number) -> !numbers.contains(number))
 			.limit(this.step.containers() - staying.size())
-			.mapToObj((number) -> new ReplicaGate.Slot(number, null))
+			.mapToObj((number) -> new ReplicaGate.Slot(number, null, false))
 			.toList());
 		if (startsFirst) {
 			this.old.retire(surplus, List.of());
@@ -143,7 +143,7 @@ final class ServiceRollout {
 			this.client.pause(isFirst ? Duration.ZERO : config.delay());
 			isFirst = false;
 			List<ReplicaGate.Created> created = create(group.stream()
-				.map((one) -> new ReplicaGate.Slot(Math.max(1, RolloutState.numberOf(one)), one))
+				.map((one) -> new ReplicaGate.Slot(Math.max(1, RolloutState.numberOf(one)), one, !startsFirst))
 				.toList(), (successors) -> {
 					if (!startsFirst) {
 						this.old.retire(group, successors);
