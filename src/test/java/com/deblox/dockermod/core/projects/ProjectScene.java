@@ -76,6 +76,10 @@ public final class ProjectScene implements StoredProjects {
 		this.gone.add(new NodeName(node));
 	}
 
+	public void bringBack(String node) {
+		this.gone.remove(new NodeName(node));
+	}
+
 	public void rename(String node, String name) {
 		this.renamed.put(new NodeName(node), new NodeName(name));
 	}

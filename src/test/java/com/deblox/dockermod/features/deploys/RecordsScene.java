@@ -1,0 +1,213 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.membership.TrackingStatus;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ProjectHomes;
+import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.core.losses.LostParts;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.ProjectScene;
+import com.deblox.dockermod.core.projects.StoredProjects;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.server.security.RoleRights;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
+
+/**
+ * The hosts a, b and c, with real records of the project shop. Clients are connected to
+ * c.
+ */
+public final class RecordsScene {
+
+	public static final ProjectName SHOP = ProjectName.of(null, "shop");
+
+	private static final ProjectLayout LAYOUT = new ProjectLayout("/srv/shop", List.of("compose.yaml"), List.of());
+
+	public final ProjectScene objects = new ProjectScene();
+
+	public final Nodes nodes = this.objects.nodes;
+
+	final MemoryMap<StoredProject> files = new MemoryMap<>();
+
+	final MemoryMap<Deploy> deploys = new MemoryMap<>();
+
+	final ProjectStore store = new ProjectStore(this.files.map, Clock.systemUTC());
+
+	final DeployHistory history = new DeployHistory(this.deploys.map, Clock.systemUTC());
+
+	private final StoredProjects stored = new DeployedProjects(this.store, this.history, mock(), () -> mock());
+
+	public final ProjectDirectory directory = new ProjectDirectory(
+			new ProjectHomes(this.nodes, this.objects.index, this.objects.resourceIndex), this.stored);
+
+	public final LostParts parts = new LostParts(new MemoryMap<LostPart>().map, this.nodes, this.objects.index,
+			this.objects.resourceIndex, Clock.systemUTC());
+
+	private final Map<NodeName, Node> known = new TreeMap<>();
+
+	private final Cluster cluster = mock();
+
+	private final ProjectPlaces places = new ProjectPlaces(this.cluster, this.directory, mock());
+
+	private final ProjectContainers containers = spy(new ProjectContainers(this.cluster, this.places));
+
+	final Projects projects = new Projects(this.cluster,
+			new ProjectTargets(new RoleRights(), this.directory, this.places), this.containers, this.places,
+			this.directory, this.store, this.history, mock(), mock(), mock(), this.parts);
+
+	private boolean hasFailedOver;
+
+	public RecordsScene() {
+		willAnswer((call) -> this.known.get(call.<NodeName>getArgument(0))).given(this.nodes).find(any());
+		willAnswer((call) -> this.known.values().stream().filter((one) -> !one.isLost()).map(Node::name).toList())
+			.given(this.nodes)
+			.up();
+		given(this.nodes.allKnown()).will((call) -> List.copyOf(this.known.values()));
+		given(this.cluster.self()).willReturn(new NodeName("c"));
+		given(this.cluster.nodes()).will((call) -> List.copyOf(this.known.values()));
+		given(this.cluster.node(anyString()))
+			.will((call) -> Optional.ofNullable(this.known.get(new NodeName(call.getArgument(0))))
+				.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null, "No such node")));
+		willAnswer((call) -> Map.of("web", this.objects.index.all().stream().map(this::rowOf).toList()))
+			.given(this.containers)
+			.list(any(), any());
+		List.of("a", "b", "c").forEach((name) -> see(name, name, NodeState.UP));
+	}
+
+	private ContainerSummary rowOf(ContainerEntry entry) {
+		Map<String, String> labels = new HashMap<>(entry.labels());
+		if (this.hasFailedOver) {
+			labels.putAll(Map.of(Labels.FAILOVER, "on-node-failure", "com.docker.compose.project.working_dir",
+					LAYOUT.folder(), "com.docker.compose.project.config_files", LAYOUT.folder() + "/compose.yaml"));
+		}
+		return new ContainerSummary(JsonMapper.shared().valueToTree(Map.of("Labels", labels)));
+	}
+
+	public static ProjectId at(String home) {
+		return ProjectId.at(SHOP, new NodeName(home));
+	}
+
+	public void see(String name, String daemon, NodeState state) {
+		this.known.put(new NodeName(name),
+				new Node(new NodeName(name), state, Instant.EPOCH, true, false, "", Map.of(),
+						FakeCluster.node(daemon, NodeState.UP).engine(), "",
+						new TrackingStatus(Duration.ZERO, true, null, Duration.ZERO), false, "", null,
+						Set.of(Capability.values())));
+	}
+
+	public void forget(String name) {
+		this.known.remove(new NodeName(name));
+	}
+
+	/** Starts a copy on b of a container that a had. */
+	public void failOver() {
+		this.hasFailedOver = true;
+		this.objects.container("copy", at("b"), "b");
+		this.objects.index.setFailedOver((project, from) -> from.value().equals("a"));
+	}
+
+	/** Records a deploy with the job {@code report}. */
+	public void deploy(ProjectId project, long number, String text, boolean standalone, boolean failsOver) {
+		Map<String, String> texts = Map.of("compose.yaml", text);
+		this.store.put(project, LAYOUT, texts, Caller.NODE);
+		long began = 1 + this.deploys.map.copy().all().values().stream().mapToLong(Deploy::began).max().orElse(0);
+		this.history.put(Deploy.running(project, number, began, "ann", null, LAYOUT)
+			.withFiles(texts, Map.of())
+			.succeeded(Map.of(), Map.of(), List.of(), Map.of())
+			.withSchedules(Map.of("report", new Schedule("0 3 * * *", "UTC", "", failsOver, standalone, 1, Map.of()))));
+	}
+
+	public void endSchedules() {
+		this.history.endSchedules(at("a"));
+	}
+
+	public ProjectCatalog catalogOn(String node) {
+		return new ProjectCatalog(new NodeName(node), this.projects, this.containers, this.places, this.directory,
+				mock(), this.store, this.history);
+	}
+
+	/** Returns the homes at which the list of projects shows the stored files. */
+	public String listed() {
+		return this.projects.list(false, mock(), RequestContext.ofNode())
+			.projects()
+			.stream()
+			.map(ProjectList.Listed::dockerInstance)
+			.collect(Collectors.joining(","));
+	}
+
+	/** Returns the homes that have stored files or a history. */
+	public String homes() {
+		return this.directory.withRecords(SHOP).stream().map(ProjectId::node).sorted().collect(Collectors.joining(","));
+	}
+
+	/** Lets each node do what it does without a request. */
+	public void idle() {
+		for (NodeName node : this.nodes.up()) {
+			catalogOn(node.value()).schedules().forEach((project, jobs) -> {
+				if (!jobs.isEmpty() && (node.equals(this.directory.heirOf(project))
+						|| catalogOn(node.value()).homesOf("shop", "").equals(List.of(node.value())))) {
+					catalogOn(node.value()).followFailover(project);
+				}
+			});
+		}
+	}
+
+	/** Asks for the history. */
+	public void read() {
+		this.projects.deploys(target(ProjectTarget.Purpose.USE), false, null, null);
+	}
+
+	/** Sends a deploy, which no node carries out. */
+	public void sendDeploy() throws IOException {
+		this.projects.send(target(ProjectTarget.Purpose.DEPLOY), ComposeVerb.DEPLOY, null, null, null,
+				InputStream.nullInputStream());
+	}
+
+	private static ProjectTarget target(ProjectTarget.Purpose purpose) {
+		return new ProjectTarget("shop", null, purpose, RequestContext.ofNode(), null);
+	}
+
+}
