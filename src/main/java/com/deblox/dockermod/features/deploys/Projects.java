@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -266,22 +265,16 @@ public final class Projects implements Secrets.Deployments {
 	}
 
 	/**
-	 * Moves the stored files of a project to its new home.
+	 * Moves the stored files and the history of a project to its new home.
 	 * @param project the project, as the index names it
+	 * @return {@code false} if they stay, because that home has a later deploy
 	 */
-	public void moved(String project, NodeName from, NodeName to) {
-		moved(ProjectId.at(ProjectName.ofKey(project), from), to);
+	public boolean moved(String project, NodeName from, NodeName to) {
+		return moved(ProjectId.at(ProjectName.ofKey(project), from), to);
 	}
 
-	void moved(ProjectId old, NodeName to) {
-		StoredProject stored = this.store.find(old);
-		if (stored != null) {
-			Caller by = new Caller(stored.by());
-			this.store.put(new ProjectId(old.name(), old.owner(), to.value()), stored.layout(), stored.files(),
-					stored.previousOf(stored.files()), stored.mountedFiles(), stored.inFolder(), by);
-			this.store.put(old, stored.layout(), Map.of(), by);
-			this.history.moved(old, new ProjectId(old.name(), old.owner(), to.value()));
-		}
+	boolean moved(ProjectId old, NodeName to) {
+		return new RecordsTransfer(this.store, this.history).move(old, ProjectId.at(old.projectName(), to));
 	}
 
 	/**

@@ -348,12 +348,9 @@ final class Move {
 		String project = journal.subject().project();
 		if (!project.isEmpty()) {
 			this.parts.claims().moved(project, this.target.name(), journal.context());
-			try {
-				this.parts.projects().moved(project, this.source.name(), this.target.name());
-			}
-			catch (EngineException ex) {
-				this.status.warn(
-						"The web UI finds the compose files only under " + this.source.name() + ". " + ex.getMessage());
+			if (!this.parts.projects().moved(project, this.source.name(), this.target.name())) {
+				this.status.warn(this.target.name()
+						+ " has a later deploy of this project, and keeps its files, its history and its jobs: deploy the version that you want");
 			}
 		}
 		SourceCopy copy = new SourceCopy(this.source, journal);
@@ -382,7 +379,7 @@ final class Move {
 	 * The collaborators that all moves share.
 	 *
 	 * @param claims tells all nodes where a project is now
-	 * @param projects keeps the compose files of the web UI
+	 * @param projects keeps the stored files and the history
 	 */
 	record Parts(DataHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects,
 			Lifecycle lifecycle) {

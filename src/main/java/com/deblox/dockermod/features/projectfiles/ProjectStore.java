@@ -88,8 +88,7 @@ public final class ProjectStore {
 	 */
 	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Map<String, String> previous,
 			Collection<MountedFile> mounted, @Nullable Map<String, String> inFolder, Caller caller) {
-		StoredProject before = this.map.copy().get(project.key());
-		long time = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
+		long time = timeAfter(this.map.copy().get(project.key()));
 		if (!files.isEmpty()) {
 			checkRoom(project, layout, files, mounted);
 		}
@@ -99,6 +98,23 @@ public final class ProjectStore {
 		return this.map.put(keepsPrevious ? whole
 				: new StoredProject(project, layout, files, time, caller.name(), null, null, inFolder)
 					.withMounted(mounted));
+	}
+
+	/**
+	 * Copies the files of a project to its new home. It checks no limit, because the
+	 * caller then deletes the old ones.
+	 */
+	public void copy(ProjectId from, ProjectId to) {
+		StoredProject stored = find(from);
+		StoredProject before = this.map.copy().get(to.key());
+		if (stored != null) {
+			this.map.put(new StoredProject(to, stored.layout(), stored.files(), timeAfter(before), stored.by(),
+					stored.previous(), stored.mounted(), stored.inFolder()));
+		}
+	}
+
+	private long timeAfter(@Nullable StoredProject before) {
+		return Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
 	}
 
 	/**

@@ -8,9 +8,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -48,6 +50,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.server.security.RoleRights;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
@@ -99,6 +102,8 @@ public final class RecordsScene {
 			this.directory, this.store, this.history, mock(), mock(), mock(), this.parts);
 
 	private boolean hasFailedOver;
+
+	private long seconds;
 
 	public RecordsScene() {
 		willAnswer((call) -> this.known.get(call.<NodeName>getArgument(0))).given(this.nodes).find(any());
@@ -153,11 +158,46 @@ public final class RecordsScene {
 	public void deploy(ProjectId project, long number, String text, boolean standalone, boolean failsOver) {
 		Map<String, String> texts = Map.of("compose.yaml", text);
 		this.store.put(project, LAYOUT, texts, Caller.NODE);
-		long began = 1 + this.deploys.map.copy().all().values().stream().mapToLong(Deploy::began).max().orElse(0);
+		long began = System.currentTimeMillis() + this.seconds++ * 1000;
 		this.history.put(Deploy.running(project, number, began, "ann", null, LAYOUT)
 			.withFiles(texts, Map.of())
 			.succeeded(Map.of(), Map.of(), List.of(), Map.of())
 			.withSchedules(Map.of("report", new Schedule("0 3 * * *", "UTC", "", failsOver, standalone, 1, Map.of()))));
+	}
+
+	/** Does something once, between two writes. */
+	void after(int writes, Runnable event) {
+		AtomicInteger left = new AtomicInteger(writes);
+		this.files.disk = () -> {
+			if (left.getAndDecrement() == 0) {
+				event.run();
+			}
+			return true;
+		};
+		this.deploys.disk = this.files.disk;
+	}
+
+	void crashAfter(int writes) {
+		after(writes, () -> {
+			throw new IllegalStateException("crash");
+		});
+	}
+
+	/** An older node first copies the files, then deletes them, and moves each deploy. */
+	void copyFiles(ProjectId from, ProjectId to) {
+		this.store.put(to, LAYOUT, Objects.requireNonNull(this.store.find(from)).files(), Caller.NODE);
+	}
+
+	void deleteFiles(ProjectId project) {
+		this.store.put(project, LAYOUT, Map.of(), Caller.NODE);
+	}
+
+	void moveDeploy(ProjectId from, long number, ProjectId to) {
+		Deploy deploy = this.history.find(from, number).orElseThrow();
+		ObjectNode json = JsonMapper.shared().valueToTree(deploy);
+		json.withObject("project").put("node", to.node());
+		this.history.put(JsonMapper.shared().treeToValue(json, Deploy.class));
+		this.history.put(deploy.forgotten());
 	}
 
 	public void endSchedules() {

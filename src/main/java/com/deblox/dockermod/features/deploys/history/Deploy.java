@@ -124,6 +124,16 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		return new TreeMap<>(this.images).values().stream().map(Image::id).toList();
 	}
 
+	/** Whether the history still shows it, if only as a failure. */
+	public boolean isKept() {
+		return this.state != State.FORGOTTEN || failure() != null;
+	}
+
+	/** Whether another record is of this deploy, at any home. */
+	public boolean isSame(Deploy other) {
+		return this.number == other.number && this.began == other.began;
+	}
+
 	public Deploy forgotten() {
 		return withoutContent("", null);
 	}

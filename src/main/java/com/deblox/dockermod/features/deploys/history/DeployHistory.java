@@ -81,11 +81,7 @@ public final class DeployHistory {
 	}
 
 	public Stream<Deploy> withFailed() {
-		return this.map.copy()
-			.all()
-			.values()
-			.stream()
-			.filter((deploy) -> deploy.state() != Deploy.State.FORGOTTEN || deploy.failure() != null);
+		return this.map.copy().all().values().stream().filter(Deploy::isKept);
 	}
 
 	/** Returns the successful and the failed deploys of a project, the newest first. */
@@ -280,15 +276,24 @@ public final class DeployHistory {
 		ended(project).forEach((deploy) -> put(deploy.forgotten()));
 	}
 
-	/** Moves the deploys of a project to its new home. */
-	public void moved(ProjectId from, ProjectId to) {
-		List<Deploy> moving = withFailed().filter((deploy) -> deploy.project().equals(from)).toList();
-		if (!moving.isEmpty()) {
-			forget(to);
-		}
-		for (Deploy deploy : moving) {
-			put(deploy.at(to, 0));
-			put(deploy.forgotten());
+	/** Returns all records of a project's deploys, the oldest first. */
+	public List<Deploy> withForgotten(ProjectId project) {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((deploy) -> deploy.project().equals(project))
+			.sorted(Comparator.comparingLong(Deploy::number))
+			.toList();
+	}
+
+	/** Copies a deploy as it is now to another home, unless that has it already. */
+	public void copy(Deploy deploy, ProjectId to) {
+		Deploy now = this.map.copy().get(deploy.key());
+		Deploy there = this.map.copy().get(deploy.at(to, 0).key());
+		if (now != null && now.isKept()
+				&& (there == null || !there.isKept() || !there.isSame(now) || there.changed() < now.changed())) {
+			put(now.at(to, 0));
 		}
 	}
 

@@ -55,15 +55,6 @@ class DeployHistoryTests {
 		assertThat(this.history.of(SHOP)).map(Deploy::number).containsExactly(5L, 4L);
 	}
 
-	@Test
-	void movedGivesTheDeploysToTheNewHomeAlone() {
-		ProjectId moved = new ProjectId("shop", "ann", "node2");
-		this.history.put(deploy(SHOP, 1, "x"));
-		this.history.moved(SHOP, moved);
-		assertThat(this.history.of(SHOP)).isEmpty();
-		assertThat(this.history.of(moved)).map(Deploy::files).containsExactly(Map.of("compose.yaml", "x"));
-	}
-
 	private static Deploy deploy(ProjectId project, long number, String text) {
 		return new Deploy(project, number, Deploy.State.DONE, 0, number, "ann", null, ProjectLayout.of("/srv"),
 				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null, null, List.of(), List.of(),
