@@ -78,10 +78,9 @@ class IndexConfiguration {
 
 	@Bean
 	ContainerTracker tracker(DockerEngine engine, IdentityGuard identity, ShardedMap<ContainerEntry> containers,
-			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock,
-			ChosenAddresses chosen) {
-		return new ContainerTracker(host.nodes().self(), engine, identity, containers, json, owners, images, host,
-				clock, chosen);
+			ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock, ChosenAddresses chosen) {
+		return new ContainerTracker(host.nodes().self(), engine, identity, containers, JsonMapper.shared(), owners,
+				images, host, clock, chosen);
 	}
 
 	@Bean

@@ -185,6 +185,23 @@ final class LastingAddresses {
 			.anyMatch((other) -> List.of(other.fixedAddress(), other.address()).contains(own.fixedAddress()));
 	}
 
+	/**
+	 * Gives the daemon a changed endpoint of an inspected container. No other container
+	 * gets its address meanwhile, and it gets one if it has lost its chosen one.
+	 */
+	void reconnect(ContainerDetails container, String network, Reconnection reconnection) {
+		ObjectNode endpoint = container.endpoints()
+			.withObjectProperty(network)
+			.retain("IPAMConfig", "Links", "Aliases", "DriverOpts", "GwPriority");
+		LocalNetwork overlay = ChosenAddresses.isMarked(endpoint) ? this.local.find(network) : null;
+		give(new Applicant(container.name(), container), (overlay != null) ? Map.of(overlay, endpoint) : Map.of(),
+				() -> {
+					reconnection.replace(network, endpoint);
+					return endpoint;
+				});
+		this.local.refresh(container.id());
+	}
+
 	private static List<ContainerSummary> list(EngineClient client, LocalNetwork network) {
 		return client.list("network", network.name());
 	}

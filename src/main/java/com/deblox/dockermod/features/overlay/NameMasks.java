@@ -31,7 +31,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.core.networks.ChosenAddresses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -111,42 +110,20 @@ final class NameMasks {
 		}
 		container.endpoints().forEachEntry((name, endpoint) -> {
 			LocalNetwork overlay = this.local.find(name);
-			if (overlay != null && canReconnect(endpoint) && this.addresses.isTaken(container, overlay)) {
+			if (overlay != null && Reconnection.isPossible(endpoint) && this.addresses.isTaken(container, overlay)) {
 				endpoint.withObjectProperty("IPAMConfig").remove("IPv4Address");
-				reconnect(container, name, reconnection);
+				this.addresses.reconnect(container, name, reconnection);
 			}
 		});
 		for (Missing missing : findMissing(container, (name) -> network(client, name))) {
-			if (canReconnect(missing.endpoint())) {
+			if (Reconnection.isPossible(missing.endpoint())) {
 				add(missing, missing.endpoint());
-				reconnect(container, missing.network(), reconnection);
+				this.addresses.reconnect(container, missing.network(), reconnection);
 			}
 			else {
 				refuseCollision(client, missing);
 			}
 		}
-	}
-
-	/** The daemon accepts a chosen MAC address only at the create. */
-	private static boolean canReconnect(JsonNode endpoint) {
-		return endpoint.path("MacAddress").asString("").isEmpty();
-	}
-
-	/**
-	 * Gives the daemon a changed endpoint of an inspected container. No other container
-	 * gets its address meanwhile, and it gets one if it has lost its chosen one.
-	 */
-	private void reconnect(ContainerDetails container, String network, Reconnection reconnection) {
-		ObjectNode endpoint = container.endpoints()
-			.withObjectProperty(network)
-			.retain("IPAMConfig", "Links", "Aliases", "DriverOpts", "GwPriority");
-		LocalNetwork overlay = ChosenAddresses.isMarked(endpoint) ? this.local.find(network) : null;
-		this.addresses.give(new Applicant(container.name(), container),
-				(overlay != null) ? Map.of(overlay, endpoint) : Map.of(), () -> {
-					reconnection.replace(network, endpoint);
-					return endpoint;
-				});
-		this.local.refresh(container.id());
 	}
 
 	private void refuseCollision(EngineClient client, Missing missing) {

@@ -27,6 +27,11 @@ record Reconnection(EngineClient client, NodeName self, String id) {
 	 */
 	private static final String PLACEHOLDER = "dockermod-interrupted-start.";
 
+	/** The daemon accepts a chosen MAC address only at the create. */
+	static boolean isPossible(JsonNode endpoint) {
+		return endpoint.path("MacAddress").asString("").isEmpty();
+	}
+
 	void replace(String network, ObjectNode endpoint) {
 		post(placeholder(network), "connect", body().set("EndpointConfig", endpoint.objectNode()));
 		post(network, "disconnect", body());
