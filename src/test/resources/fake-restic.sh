@@ -32,13 +32,18 @@ case $verb in
     id=$(new_id)
     mkdir "$id"
     mv ../upload "$id/data"
-    printf '%s.%06dZ /%s %s' "${NOW%Z}" "$(($(wc -l <../restic.log)))" "$4" "$6" >"$id/head"
+    file=$4
+    shift 5
+    printf '%s.%06dZ /%s %s' "${NOW%Z}" "$(($(wc -l <../restic.log)))" "$file" "$(echo "$*" | sed 's/ --tag /,/g')" >"$id/head"
     echo "{\"snapshot_id\": \"$id\", \"total_bytes_processed\": $(wc -c <"$id/data")}"
     ;;
   tag)
     id=$(new_id)
+    added=$2
+    removed=
+    [ "$3" != --remove ] || { removed=$(echo "$4" | tr , '|') && shift 2; }
     cp -R "$3" "$id"
-    printf ,%s "$2" >>"$id/head"
+    printf %s,%s "$(sed -E "s/,(${removed:-,})//" "$3/head")" "$added" >"$id/head"
     [ -e ../append-only ] || rm -r "$3"
     ;;
   snapshots)

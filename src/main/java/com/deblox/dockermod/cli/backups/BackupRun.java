@@ -44,6 +44,8 @@ abstract class BackupRun implements BackupSeries.Destination {
 
 	private String cluster = "";
 
+	private ClusterSide side = ClusterSide.UNKNOWN;
+
 	/** The snapshots of earlier runs, the oldest first. */
 	private List<StoredBackup> before = List.of();
 
@@ -92,7 +94,7 @@ abstract class BackupRun implements BackupSeries.Destination {
 	}
 
 	int preview() {
-		this.before = ownSnapshots();
+		this.before = ownSnapshots().backups();
 		int status = series(true).status();
 		this.output.say("These backups, and that of the cluster, would go to " + this.repository + ".");
 		return status;
@@ -105,13 +107,15 @@ abstract class BackupRun implements BackupSeries.Destination {
 	 */
 	int saveUnlessDone(Instant since, Duration window) {
 		try {
-			this.before = ownSnapshots();
+			RepositoryContents snapshots = ownSnapshots();
+			this.before = snapshots.backups();
 			this.client.reportStorage(new Storage(this.settings));
+			boolean trustsOthers = fence(snapshots);
 			// a snapshot from a clock that was wrong must not end all later backups
 			Instant until = this.clock.instant().plus(window);
 			this.recent = this.before.stream()
 				.filter((one) -> one.isComplete() && one.time().isAfter(since) && one.time().isBefore(until))
-				.filter(this::accepts)
+				.filter((one) -> trustsOthers && accepts(one) && !snapshots.hasFenceAfter(one, until))
 				.toList();
 			if (this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
 				skip();
@@ -126,18 +130,49 @@ abstract class BackupRun implements BackupSeries.Destination {
 		}
 	}
 
-	private List<StoredBackup> ownSnapshots() {
+	/**
+	 * Finds out on which side of the fences this run is, and adds the missing ones.
+	 * @return whether the recent backups of other runs are known to be of this side
+	 */
+	private boolean fence(RepositoryContents snapshots) {
+		Fencing fencing = new Fencing(this.client, this.repository, snapshots);
+		this.side = fencing.side();
+		if (isReplaced()) {
+			fail("The cluster has replaced " + this.side.fences().getFirst().host()
+					+ ", which runs apart from it, so the backups of its old data do not count: switch that host off, or let it rejoin. If it is to go on as a cluster of its own, set up another repository");
+			return false;
+		}
+		attempt("The cluster does not know what the repository has", () -> fencing.report(oldestReported()));
+		try {
+			return !fencing.update();
+		}
+		catch (CommandException ex) {
+			fail("The repository does not know that the data of a lost host is replaced. " + ex.getMessage());
+			return false;
+		}
+	}
+
+	/** Whether its node runs apart from the cluster, which has replaced that host. */
+	boolean isReplaced() {
+		return this.side.isReplaced();
+	}
+
+	/** What is gone for long would only make the cluster's records grow. */
+	private Instant oldestReported() {
+		return this.clock.instant().minus(Duration.ofDays(30));
+	}
+
+	private RepositoryContents ownSnapshots() {
 		String id = this.client.clusterId();
-		List<StoredBackup> snapshots = this.repository.snapshots();
-		this.repository.checkBelongsTo(id, snapshots);
+		RepositoryContents snapshots = this.repository.list();
+		this.repository.checkBelongsTo(id, snapshots.backups());
 		return snapshots;
 	}
 
 	BackupSeries.Result saveArchives() {
 		this.repository.awaitUnlocked();
 		BackupSeries.Result series = series(false);
-		// a project that is gone for long would only make the record grow
-		Instant oldest = this.clock.instant().minus(Duration.ofDays(30));
+		Instant oldest = oldestReported();
 		attempt("The cluster does not know what the repository has", () -> this.client.reportSaved(
 				Stream.concat(this.before.stream(), this.stored.stream()).filter((one) -> one.time().isAfter(oldest))));
 		this.errors.addAll(series.errors());
@@ -173,14 +208,14 @@ abstract class BackupRun implements BackupSeries.Destination {
 			// the projects of a lost host still belong to the cluster
 			subjects.addAll(last.subjects());
 		}
-		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster, this.clock)) {
+		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster, this.side, this.clock)) {
 			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
 			compare(now, present, awaited);
 			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
 			upload.commit(Stream
 				.concat((areSaved && this.errors.isEmpty()) ? Stream.of(StoredBackup.COMPLETE, StoredBackup.ALL)
 						: Stream.of(StoredBackup.COMPLETE), this.settings.tags(this.before))
-				.toList());
+				.toList(), Stream.of(this.side.node()));
 			this.stored.add(upload.stored());
 		}
 		catch (IOException ex) {
@@ -245,7 +280,7 @@ abstract class BackupRun implements BackupSeries.Destination {
 
 	@Override
 	public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
-		Upload upload = new Upload(this.repository, subject, this.cluster, this.clock);
+		Upload upload = new Upload(this.repository, subject, this.cluster, this.side, this.clock);
 		BackupDownload.Archive archive = download.to(upload);
 		this.stored.add(upload.stored());
 		return archive;

@@ -165,7 +165,8 @@ public final class BackupsCommand implements Callable<Integer> {
 		StoredBackup backup = RestoreSource.choose(all, project, at, this.parent.environment().clock());
 		// a run saves the cluster after its archives
 		byte[] value = all.stream()
-			.filter((one) -> one.subject().equals(StoredBackup.CLUSTER) && one.time().isAfter(backup.time()))
+			.filter((one) -> one.subject().equals(StoredBackup.CLUSTER) && one.time().isAfter(backup.time())
+					&& one.isReplaced() == backup.isReplaced())
 			.findFirst()
 			.flatMap((one) -> ClusterBackup.read(repository, one)
 				.findSecret(secret, new BackupContents(backup).secretVersions()))

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.RecoveryTable.Row;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -109,12 +110,27 @@ public final class ClusterRestore {
 		assignHosts(List.of());
 		return this.lease.holdDuring(() -> {
 			this.client.addSuccessors(this.hosts);
+			liftFences();
 			series().restoreNetworks(this.plan.snapshot(), cluster());
 			restoreIngress(ingress);
 			series().restoreAll(pending(), this::upload);
 			noteContainers();
 			return finish();
 		});
+	}
+
+	/** The new cluster can have a host that the lost one had replaced. */
+	private void liftFences() {
+		Fencing fencing = new Fencing(this.client, this.repository, this.repository.list());
+		ClusterSide side = fencing.side();
+		try {
+			fencing.lift(side.fences());
+		}
+		catch (CommandException ex) {
+			this.output.warning("The lost cluster had replaced " + side.fences().getFirst().host()
+					+ ", so new backups of that host do not count: let it write to the repository, and repeat the command. "
+					+ ex.getMessage());
+		}
 	}
 
 	private RestoreSeries series() {

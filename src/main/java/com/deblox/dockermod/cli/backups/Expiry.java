@@ -35,4 +35,15 @@ final class Expiry {
 			.toList();
 	}
 
+	/**
+	 * Returns the backups of replaced data, except for the last one of each subject and
+	 * host, which can have rows that the cluster lacks.
+	 */
+	static List<StoredBackup> ofReplaced(List<StoredBackup> replaced) {
+		Map<List<Object>, StoredBackup> last = replaced.stream()
+			.collect(Collectors.toMap((one) -> List.of(one.file(), one.host(), one.values(Fence.DAEMON)), (one) -> one,
+					BinaryOperator.maxBy(Comparator.comparing(StoredBackup::time))));
+		return replaced.stream().filter((one) -> !last.containsValue(one)).toList();
+	}
+
 }

@@ -42,6 +42,8 @@ public final class HostRecovery {
 
 	private final Repository repository;
 
+	private final RepositoryContents snapshots;
+
 	private final List<StoredBackup> ofCluster;
 
 	private final Function<HostLoss, HostRecoveryPlan> planner;
@@ -65,7 +67,8 @@ public final class HostRecovery {
 		this.repository = new Repository(
 				NightlySettings.of(Path.of(NightlySettings.FOLDER), environment).withPassword(environment), environment,
 				command.err());
-		List<StoredBackup> all = this.repository.backups();
+		this.snapshots = this.repository.list();
+		List<StoredBackup> all = this.snapshots.finished();
 		this.repository.checkBelongsTo(this.client.clusterId(), all);
 		this.ofCluster = all.stream()
 			.filter((one) -> one.isComplete() && one.subject().equals(StoredBackup.CLUSTER))
@@ -162,6 +165,7 @@ public final class HostRecovery {
 				series.confirmLease();
 				start(part, table);
 			}
+			Fencing.afterRestore(this.client, this.repository, this.snapshots, this.output);
 			noteStillMissing(table);
 			int status = finish(table);
 			sayWhatIsLeft(status);

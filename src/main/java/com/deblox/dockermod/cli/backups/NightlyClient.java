@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.BackupTrailer;
+import com.deblox.dockermod.base.archive.ClusterHosts;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -111,6 +113,23 @@ public final class NightlyClient {
 		return Optional.of(show().path("recovery"))
 			.filter((recovery) -> !recovery.path("awaited").isEmpty())
 			.map((recovery) -> CliJson.text(recovery, "at"));
+	}
+
+	/** Finds the time up to which the last restore of the cluster took the backups. */
+	Optional<Instant> findRestoreTime() {
+		return Optional.ofNullable(TextFormat.instant(show().at("/recovery/at")));
+	}
+
+	/** Has no daemons if the node is too old to tell. */
+	ClusterHosts clusterHosts() {
+		JsonNode hosts = CliJson.printableCopy(show().path("clusterHosts"));
+		return hosts.isObject() ? JsonMapper.shared().treeToValue(hosts, ClusterHosts.class)
+				: new ClusterHosts(Map.of(), List.of(), List.of());
+	}
+
+	/** Tells the time of each replaced host's last backup, or 0 if the host is back. */
+	void reportReplaced(Map<String, Long> last) {
+		ask("POST", path("report"), JsonMapper.shared().valueToTree(Map.of("replaced", last)));
 	}
 
 	void reportNight(String error) {

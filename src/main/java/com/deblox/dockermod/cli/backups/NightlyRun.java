@@ -65,6 +65,11 @@ final class NightlyRun extends BackupRun {
 		});
 		// only now, because they are no reason for a second host to repeat the night
 		this.errors.addAll(series.problems());
+		if (isReplaced()) {
+			// the upkeep belongs to the cluster, whose runs can be under way
+			report(String.join(". ", this.errors));
+			return status(false);
+		}
 		step("The old backups are not removed", this::tidy);
 		step("The check of the repository has failed: if 'restic check --read-data' finds damage, set up a new repository, and keep this one",
 				this.repository::check);

@@ -8,13 +8,11 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -142,19 +140,24 @@ final class Repository {
 		}
 	}
 
-	/** Returns the snapshots of DockerMod, also unfinished ones, the oldest first. */
+	/** Returns the backups, also unfinished ones, the oldest first. */
 	List<StoredBackup> snapshots() {
-		return CliJson.read(listSnapshots())
+		return list().backups();
+	}
+
+	RepositoryContents list() {
+		return new RepositoryContents(CliJson.read(listSnapshots())
 			.valueStream()
 			.map(StoredBackup::of)
 			.filter((one) -> !one.value("cluster").isEmpty())
 			.sorted(Comparator.comparing(StoredBackup::time))
-			.toList();
+			.toList());
 	}
 
 	private String listSnapshots() {
 		try {
-			return run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS, "--tag", StoredBackup.HOURLY);
+			return run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS, "--tag", StoredBackup.HOURLY,
+					"--tag", Fence.TAG);
 		}
 		catch (CommandException ex) {
 			// an old restic goes on with the repository that it has created
@@ -169,14 +172,8 @@ final class Repository {
 		}
 	}
 
-	/** Returns the finished snapshots, each only with its latest tags. */
 	List<StoredBackup> backups() {
-		Map<String, StoredBackup> latest = new LinkedHashMap<>();
-		snapshots().stream()
-			.filter(StoredBackup::hasResult)
-			.forEachOrdered((one) -> latest.merge(one.value("upload").isEmpty() ? one.id() : one.mark(), one,
-					BinaryOperator.maxBy(Comparator.comparingInt((version) -> version.tags().size()))));
-		return List.copyOf(latest.values());
+		return list().finished();
 	}
 
 	/**
@@ -225,10 +222,12 @@ final class Repository {
 	 * @param before the snapshots of earlier runs, the oldest first
 	 */
 	void tidy(List<StoredBackup> before) {
+		setReplacedAside();
 		// a copy that has run proves more than the checksums of a later backup
 		Map<String, String> proven = new TreeMap<>();
 		before.stream()
-			.filter((one) -> List.of(StoredBackup.WORKED, StoredBackup.VERIFIED).contains(one.tried()))
+			.filter((one) -> !one.isReplaced()
+					&& List.of(StoredBackup.WORKED, StoredBackup.VERIFIED).contains(one.tried()))
 			.sorted(Comparator.comparing((one) -> one.tried().equals(StoredBackup.WORKED)))
 			.forEachOrdered((one) -> proven.put(one.file(), "--keep-tag=" + one.mark()));
 		for (String result : List.of(StoredBackup.COMPLETE, StoredBackup.INCOMPLETE)) {
@@ -239,13 +238,38 @@ final class Repository {
 				.toArray(String[]::new));
 		}
 		// the runs of those without a result have died
-		Stream
-			.concat(before.stream().filter((one) -> !one.hasResult()),
-					Expiry.ofHours(backups(), this.environment.clock().instant()).stream())
-			.map(StoredBackup::id)
+		forget(Stream.concat(before.stream().filter((one) -> !one.hasResult()),
+				Expiry.ofHours(backups(), this.environment.clock().instant()).stream()));
+		runAlone("prune");
+	}
+
+	/**
+	 * Takes the backups of replaced data out of restic's policy, where they would count.
+	 */
+	private void setReplacedAside() {
+		RepositoryContents now = list();
+		List<StoredBackup> replaced = now.backups().stream().filter(StoredBackup::isReplaced).toList();
+		if (replaced.isEmpty()) {
+			return;
+		}
+		List<StoredBackup> expired = Expiry.ofReplaced(replaced);
+		forget(expired.stream());
+		replaced.stream()
+			.filter((one) -> !expired.contains(one) && !now.all().contains(one))
+			.forEach((one) -> runAlone("tag", "--add", StoredBackup.REPLACED, "--remove",
+					StoredBackup.COMPLETE + "," + StoredBackup.INCOMPLETE, one.id()));
+		RepositoryContents after = list();
+		if (!after.all().containsAll(after.backups())) {
+			throw new CommandException(ExitStatus.FAILED,
+					"restic has not tagged the backups of a replaced host: switch that host off, and check that " + this
+							+ " has room");
+		}
+	}
+
+	private void forget(Stream<StoredBackup> snapshots) {
+		snapshots.map(StoredBackup::id)
 			.gather(Gatherers.windowFixed(500))
 			.forEach((ids) -> runAlone(Stream.concat(Stream.of("forget"), ids.stream()).toArray(String[]::new)));
-		runAlone("prune");
 	}
 
 	/**

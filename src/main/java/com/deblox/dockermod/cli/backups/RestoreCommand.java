@@ -102,6 +102,9 @@ public final class RestoreCommand implements Callable<Integer> {
 				: this.source.read(this.file, this.parent, this::send);
 		new RestoreOutput(this.parent, result, this.dryRun, this.copy).print(this.start);
 		int status = statusOf(result);
+		if (!this.dryRun && this.copy == null) {
+			this.source.restored();
+		}
 		if (status == ExitStatus.SUCCESS && this.start && !this.dryRun && this.copy == null
 				&& this.services.isEmpty()) {
 			this.source.worked(this.parent);

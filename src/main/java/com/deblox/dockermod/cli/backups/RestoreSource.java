@@ -23,6 +23,9 @@ final class RestoreSource {
 
 	private @Nullable StoredBackup chosen;
 
+	private Runnable fence = () -> {
+	};
+
 	<T> T read(Path file, Invocation command, BackupInput.Reader<T> reader) {
 		String at = this.at;
 		CliEnvironment environment = command.environment();
@@ -33,7 +36,10 @@ final class RestoreSource {
 			.withPassword(environment);
 		Repository repository = new Repository(settings, environment, command.err());
 		if (this.chosen == null) {
-			List<StoredBackup> all = repository.backups();
+			RepositoryContents snapshots = repository.list();
+			this.fence = () -> Fencing.afterRestore(new NightlyClient(command::node), repository, snapshots,
+					new BackupOutput(command.out(), command.err()));
+			List<StoredBackup> all = snapshots.finished();
 			this.chosen = choose(all, file.toString(), at, environment.clock());
 			this.chosen.describeNewer(all, at, environment.clock())
 				.ifPresent((newer) -> command.err().printNow("Warning: " + newer));
@@ -76,6 +82,11 @@ final class RestoreSource {
 							+ ". 'dockermod backups' lists the others");
 		}
 		return found.getFirst();
+	}
+
+	/** Tells the repository if the restore has replaced the data of a lost host. */
+	void restored() {
+		this.fence.run();
 	}
 
 	/** Tells the cluster that a whole project runs from a nightly backup. */

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.CommandException;
@@ -39,6 +40,9 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
 	static final String INCOMPLETE = "result=incomplete";
 
+	/** The result of a backup behind a {@link Fence}, which only its id chooses. */
+	static final String REPLACED = "result=replaced";
+
 	/** The archive has the compose files. */
 	static final String STARTS = "starts";
 
@@ -60,7 +64,10 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 	static StoredBackup of(JsonNode snapshot) {
 		return new StoredBackup(CliJson.text(snapshot, "id"),
 				OffsetDateTime.parse(CliJson.text(snapshot, "time")).toInstant(), snapshot.at("/paths/0").asString(""),
-				CliJson.texts(snapshot, "tags"));
+				Stream
+					.concat(CliJson.texts(snapshot, "tags").stream(),
+							Stream.of(tag("writer", CliJson.text(snapshot, "hostname"))))
+					.toList());
 	}
 
 	/** Each file has its own history, so no two subjects may get the same name. */
@@ -99,6 +106,11 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return value("host");
 	}
 
+	/** Returns the name of the machine on which restic has made it. */
+	String writer() {
+		return value("writer");
+	}
+
 	long size() {
 		return Long.parseLong("0" + value("size"));
 	}
@@ -119,6 +131,23 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 
 	boolean isComplete() {
 		return this.tags.contains(COMPLETE);
+	}
+
+	boolean isReplaced() {
+		return this.tags.contains(REPLACED);
+	}
+
+	StoredBackup asReplaced() {
+		return new StoredBackup(this.id, this.time, this.file, withResultReplaced(this.tags));
+	}
+
+	static List<String> withResultReplaced(List<String> tags) {
+		return tags.stream().map((tag) -> tag.startsWith("result=") ? REPLACED : tag).toList();
+	}
+
+	/** Identifies it whatever its tags are. The oldest versions set no mark. */
+	String key() {
+		return value("upload").isEmpty() ? this.id : value("upload");
 	}
 
 	/** Returns the result of its try, or an empty string. */
@@ -202,10 +231,11 @@ record StoredBackup(String id, Instant time, String file, List<String> tags) {
 		return backups.stream()
 			.filter((one) -> one.subject().equals(subject()) && !one.isComplete() && one.time().isAfter(this.time)
 					&& (double) one.time().getEpochSecond() <= limit)
-			.max(Comparator.comparing(StoredBackup::time))
+			.max(Comparator.comparing((StoredBackup one) -> !one.isReplaced()).thenComparing(StoredBackup::time))
 			.map((one) -> "The backup of " + subject().fullName() + " from " + shownTime()
 					+ " is not the newest: that from " + one.shownTime()
-					+ " is incomplete. To take it anyway, run 'dockermod backups restore " + subject().name() + " --at "
+					+ (one.isReplaced() ? " is of data that the cluster has replaced" : " is incomplete")
+					+ ". To take it anyway, run 'dockermod backups restore " + subject().name() + " --at "
 					+ one.shortId()
 					+ (one.starts() ? " --replace'." : " --folders' once the present data is out of its way."));
 	}

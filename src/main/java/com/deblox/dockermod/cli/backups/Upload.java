@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ final class Upload implements BackupDownload.Store {
 
 	private final String cluster;
 
+	private final ClusterSide side;
+
 	private final Clock clock;
 
 	private final Instant began;
@@ -42,10 +46,11 @@ final class Upload implements BackupDownload.Store {
 
 	private @Nullable StoredBackup stored;
 
-	Upload(Repository repository, BackupSubject subject, String cluster, Clock clock) {
+	Upload(Repository repository, BackupSubject subject, String cluster, ClusterSide side, Clock clock) {
 		this.repository = repository;
 		this.subject = subject;
 		this.cluster = cluster;
+		this.side = side;
 		this.clock = clock;
 		this.began = clock.instant();
 	}
@@ -69,12 +74,8 @@ final class Upload implements BackupDownload.Store {
 	/** restic starts with the first bytes, so a refused backup leaves no lock. */
 	private void send(byte[] bytes, int offset, int length) throws IOException {
 		if (this.restic == null) {
-			List<String> tags = new ArrayList<>(
-					List.of(this.repository.tagOfRun(), StoredBackup.tag("cluster", this.cluster), this.mark));
-			this.subject.toJson().forEachEntry((name, value) -> tags.add(StoredBackup.tag(name, value.asString())));
-			tags.removeIf((tag) -> tag.endsWith("="));
 			this.restic = this.repository.start(List.of("backup", "--json", "--stdin", "--stdin-filename",
-					StoredBackup.fileOf(this.subject), "--tag", String.join(",", tags)));
+					StoredBackup.fileOf(this.subject), "--tag", String.join(",", firstTags())));
 		}
 		if (this.size / CHECKED_BYTES != (this.size + length) / CHECKED_BYTES) {
 			this.repository.checkRoom();
@@ -90,6 +91,14 @@ final class Upload implements BackupDownload.Store {
 		}
 	}
 
+	private List<String> firstTags() {
+		List<String> tags = new ArrayList<>(
+				List.of(this.repository.tagOfRun(), StoredBackup.tag("cluster", this.cluster), this.mark));
+		this.subject.toJson().forEachEntry((name, value) -> tags.add(StoredBackup.tag(name, value.asString())));
+		tags.removeIf((tag) -> tag.endsWith("="));
+		return tags;
+	}
+
 	@Override
 	public void commit(BackupDownload.Archive archive) throws IOException {
 		BackupManifest manifest = archive.manifest();
@@ -99,10 +108,21 @@ final class Upload implements BackupDownload.Store {
 		if (this.subject.isProject() && manifest.hasProject()) {
 			tags.add(StoredBackup.STARTS);
 		}
-		commit(tags);
+		commit(tags, Stream.concat(Stream.of(manifest.node()), manifest.mounts().stream().map(SavedMount::node)));
 	}
 
-	void commit(List<String> tags) throws IOException {
+	/**
+	 * Gives the snapshot its result. That of replaced data says so, which also keeps it
+	 * from older versions.
+	 * @param hosts those whose data it has
+	 */
+	void commit(List<String> result, Stream<String> hosts) throws IOException {
+		List<String> tags = Stream.concat(result.stream(), this.side.tagsOf(hosts)).toList();
+		boolean isFenced = this.side.isFenced(Stream.concat(firstTags().stream(), tags.stream()).toList());
+		finish(isFenced ? StoredBackup.withResultReplaced(tags) : tags);
+	}
+
+	private void finish(List<String> tags) throws IOException {
 		JsonNode summary = CliJson.read(Objects.requireNonNull(this.restic)
 			.finish()
 			.lines()

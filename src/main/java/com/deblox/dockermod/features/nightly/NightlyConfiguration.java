@@ -4,7 +4,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ NightlyBackups.class, BackupSetups.class, RunLease.class, CopyRemoval.class, NightlyController.class })
+@Import({ NightlyBackups.class, BackupSetups.class, ReplacedHosts.class, RunLease.class, CopyRemoval.class,
+		NightlyController.class })
 class NightlyConfiguration {
 
 }

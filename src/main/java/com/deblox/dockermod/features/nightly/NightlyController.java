@@ -42,6 +42,8 @@ class NightlyController {
 
 	private final BackupSetups setups;
 
+	private final ReplacedHosts replaced;
+
 	private final RunLease lease;
 
 	private final CopyRemoval copies;
@@ -50,10 +52,11 @@ class NightlyController {
 
 	private final RoleRights rights;
 
-	NightlyController(NightlyBackups nightly, BackupSetups setups, RunLease lease, CopyRemoval copies,
-			List<ClusterState> parts, RoleRights rights) {
+	NightlyController(NightlyBackups nightly, BackupSetups setups, ReplacedHosts replaced, RunLease lease,
+			CopyRemoval copies, List<ClusterState> parts, RoleRights rights) {
 		this.nightly = nightly;
 		this.setups = setups;
+		this.replaced = replaced;
 		this.lease = lease;
 		this.copies = copies;
 		this.parts = parts;
@@ -65,7 +68,7 @@ class NightlyController {
 		administrator(request);
 		return Map.of("cluster", this.nightly.clusterId(), "successors", this.nightly.successors(), "restored",
 				this.nightly.records().restored(), "recovery", this.nightly.recovery(), "dockerInstance",
-				this.setups.self(), "hosts", this.setups.describe());
+				this.setups.self(), "hosts", this.setups.describe(), "clusterHosts", this.replaced.describe());
 	}
 
 	@PostMapping("/cluster/backups/nightly")
@@ -102,6 +105,9 @@ class NightlyController {
 		}
 		else if (report.has("setup")) {
 			this.setups.report(report.path("setup"));
+		}
+		else if (report.has("replaced")) {
+			report.path("replaced").forEachEntry((host, time) -> this.replaced.report(host, time.asLong(0)));
 		}
 		else if (subject.isMissingNode()) {
 			this.nightly.ended(error);

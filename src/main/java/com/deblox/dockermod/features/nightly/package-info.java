@@ -6,9 +6,9 @@
  * No node runs restic, so no node has the credentials that could delete the backups.
  */
 @ApplicationModule(id = "nightly",
-		allowedDependencies = { "archive", "backups :: records", "client", "deploys", "engine", "formats", "helpers",
-				"holds", "labels", "membership", "placement", "problems", "projectfiles", "replication", "rest",
-				"secrets", "security", "storage", "tasks", "web" })
+		allowedDependencies = { "archive", "backups :: records", "client", "deploys", "docker", "engine", "formats",
+				"helpers", "holds", "labels", "losses", "membership", "placement", "problems", "projectfiles",
+				"replication", "rest", "secrets", "security", "storage", "tasks", "web" })
 @NullMarked
 package com.deblox.dockermod.features.nightly;
 

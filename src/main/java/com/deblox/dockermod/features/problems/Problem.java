@@ -122,7 +122,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
-			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA ->
+			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
@@ -207,6 +207,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
 		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
+		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 
 		JOB_FAILED("has a scheduled job that has not succeeded"),
 		BACKUP_AT_RISK("would lose its backups with its host"), NOT_SPREAD("has all replicas of a service on one host");

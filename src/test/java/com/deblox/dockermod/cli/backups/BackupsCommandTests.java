@@ -104,6 +104,27 @@ class BackupsCommandTests {
 	}
 
 	@Test
+	void backupOfAReplacedHostNeverTakesThePlaceOfAWeeksTrueOne() throws IOException {
+		setUp();
+		String backup = "backup --stdin --stdin-filename shop.tar --time '2020-06-0%s 03:00:00' --tag dockermod,cluster=c1,kind=project,name=shop,result=complete,host=old <nightly.env";
+		restic(backup.formatted(2));
+		this.node.json("/cluster/backups/nightly",
+				"""
+						{"cluster": "c1", "clusterHosts": {"daemons": {"new": "d2"}, "members": ["d2"], "losses": [{"dockerInstance": "old",
+						"daemon": "d1", "lost": 7, "gone": true, "replaced": [{"kind": "project", "name": "shop", "owner": "", "from": ""}]}]}}""");
+		this.node.json("/cluster/backups", "{}");
+		run(0, "backups run --hourly");
+		restic(backup.formatted(4));
+		restic(backup.formatted(5));
+		serve(archive("{}"));
+		run(0, "backups run");
+		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Result}}"))
+			.matches("2020-06-0[12]\\S+=complete\n2020\\S+=replaced\n(?!2020)\\S+=complete\n");
+		assertThat(restic("snapshots --json --tag result=replaced")).contains("2020-06-05")
+			.doesNotContain("result=complete");
+	}
+
+	@Test
 	void hostWithoutItsOwnNumberKeepsAsManyWeeksAsAnother() throws IOException {
 		setUp();
 		for (int month = 1; month < 10; month++) {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupChecksums;
+import com.deblox.dockermod.base.archive.ClusterHosts;
 import com.deblox.dockermod.cli.FakeNode;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
@@ -71,14 +72,24 @@ final class FakeBackupCluster implements AutoCloseable {
 
 	volatile String secret = "";
 
+	/** The hosts that it has given up. */
+	final List<ClusterHosts.Loss> losses = new CopyOnWriteArrayList<>();
+
+	/** The last backup of each replaced host that a run has reported. */
+	final Map<String, Long> replacedWriters = new ConcurrentSkipListMap<>();
+
+	/** An older node does not name it. */
+	volatile String daemon;
+
 	private final String host;
 
-	private volatile String id = "";
+	volatile String id = "";
 
 	private volatile String recoveryTime = "";
 
 	FakeBackupCluster(String host) {
 		this.host = host;
+		this.daemon = "daemon-" + host;
 		serveObjects();
 		serveRecords();
 		on("/cluster/backups",
@@ -119,7 +130,9 @@ final class FakeBackupCluster implements AutoCloseable {
 				this.id = "of-" + this.host;
 			}
 			return Map.of("cluster", this.id, "dockerInstance", this.host, "restored", subjects(this.restored),
-					"recovery", Map.of("at", this.recoveryTime, "awaited", subjects(this.awaited)));
+					"recovery", Map.of("at", this.recoveryTime, "awaited", subjects(this.awaited)),
+					this.daemon.isEmpty() ? "unknown" : "clusterHosts",
+					new ClusterHosts(Map.of(this.host, this.daemon), List.of(this.daemon), this.losses));
 		});
 		on("/cluster/backups/lease", (call) -> {
 			if (this.holder.isEmpty() || this.holder.equals(call.query("holder"))) {
@@ -148,6 +161,9 @@ final class FakeBackupCluster implements AutoCloseable {
 		}
 		else if (report.has("setup")) {
 			this.setups.add(report.path("setup").toString());
+		}
+		else if (report.has("replaced")) {
+			report.path("replaced").forEachEntry((name, time) -> this.replacedWriters.put(name, time.asLong()));
 		}
 		else if (!report.has("restore")) {
 			this.nights.add(call.text("error"));

@@ -48,6 +48,19 @@ class ReleasedRepositoryTests {
 	}
 
 	@Test
+	void fencesKeepTheirMeaning() throws IOException {
+		assertThat(Released.samples("restic-fence")).isNotEmpty().allSatisfy((sample) -> {
+			sample.pin("written", sample::written);
+			assertThat(
+					new RepositoryContents(CliJson.read(sample.written()).valueStream().map(StoredBackup::of).toList())
+						.finished())
+				.map((one) -> one.key() + " " + one.value("result"))
+				.containsExactly("01 complete", "03 replaced", "04 replaced", "05 replaced", "06 complete",
+						"07 complete", "09 replaced");
+		});
+	}
+
+	@Test
 	void planTakesTheLastCompleteBackupOfWhatTheClusterHad() throws IOException {
 		for (Sample sample : Released.samples("cluster-backup")) {
 			sample.pin("written", sample::written);

@@ -250,6 +250,35 @@ class DeadHostLabTests extends LabTests {
 		assertThat(problems("data-.*")).contains("node3/notes_data").doesNotContain("node2/");
 	}
 
+	@Test
+	@Tag("release-outages")
+	void secondRecoveryIgnoresTheBackupsOfAReplacedHostThatRunsOnApart() throws IOException {
+		deploy(node1, "notes", "node3",
+				"services: {db: {IDLE, volumes: ['data:/d'], labels: {dockermod.backup: live}}}\nvolumes: {data: {}}");
+		sh("notes-db-1", "echo old >/d/rows");
+		run(0, "backups run --hourly");
+		lose("cut");
+		run(0, "nodes recover node3 --successor node2 --yes");
+		sh("notes-db-1", "echo new >/d/rows");
+		await(90).until(() -> runOnNode3("nodes").lines().filter((line) -> line.contains(" lost")).count() == 2);
+		assertThat(runOnNode3("backups run --hourly")).contains("The cluster has replaced node3").endsWith("status 4");
+		assertThat(run(0, "backups run --hourly --unless-done")).doesNotContain("has just saved");
+		await(30).untilAsserted(() -> assertThat(problems("replaced-host")).contains("node3", "switch that host off"));
+		assertThat(runOnNode3("backups run")).endsWith("status 4");
+		assertThat(run(0, "backups -p notes --format {{.Node}},{{.Result}}").lines()).containsExactly("node3,complete",
+				"node3,replaced", "node2,complete", "node3,replaced");
+		lab.run("kill-host", "node2");
+		await(90).until(() -> node1.stateOf("node2").equals("lost"));
+		run(0, "nodes recover node2 --yes");
+		assertThat(sh("notes-db-1", "cat /d/rows")).isEqualTo("new");
+		lab.run("heal", "node3");
+		repair();
+		run(0, "backups run");
+		await(30).untilAsserted(() -> assertThat(problems("replaced-host")).isEmpty());
+		assertThat(run(0, "backups -p notes --format {{.Node}},{{.Result}}").lines()).containsExactly("node3,complete",
+				"node2,complete", "node3,replaced", "node1,complete");
+	}
+
 	private void lose(String verb) {
 		breaks(verb, "node3");
 		await(90).until(() -> Stream.of(node1, node2).allMatch((node) -> node.stateOf("node3").equals("lost")));
@@ -269,6 +298,15 @@ class DeadHostLabTests extends LabTests {
 				"RESTIC_CACHE_DIR", this.folder + "/cache", "RESTIC_PASSWORD", "test"), words.split(" ", -1));
 		assertThat(command.status()).as(command.toString()).isEqualTo(status);
 		return command.out() + command.err();
+	}
+
+	/** Also works while its link is cut. */
+	private String runOnNode3(String words) {
+		return lab
+			.run("shell", "node3", "env", "RESTIC_REPOSITORY=" + this.folder + "/repository",
+					"RESTIC_CACHE_DIR=" + this.folder + "/cache", "RESTIC_PASSWORD=test", "sh", "-c",
+					"dockermod " + words + " 2>&1; echo status $?")
+			.strip();
 	}
 
 	private static String problems(String kinds) {

@@ -57,6 +57,7 @@ import com.deblox.dockermod.features.moves.Rebalancer;
 import com.deblox.dockermod.features.nightly.BackupSetups;
 import com.deblox.dockermod.features.nightly.CopyRemoval;
 import com.deblox.dockermod.features.nightly.NightlyBackups;
+import com.deblox.dockermod.features.nightly.ReplacedHosts;
 import com.deblox.dockermod.features.nightly.RunLease;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
@@ -104,8 +105,8 @@ import static org.mockito.Mockito.mock;
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
-@MockitoBean(types = { NightlyBackups.class, BackupSetups.class, RunLease.class, CopyRemoval.class, LossReport.class,
-		LostParts.class })
+@MockitoBean(types = { NightlyBackups.class, BackupSetups.class, ReplacedHosts.class, RunLease.class, CopyRemoval.class,
+		LossReport.class, LostParts.class })
 public abstract class ServedApi {
 
 	/** Selects the caller, in the form that nodes send to each other. */

@@ -100,6 +100,10 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		return this.map.copy().all().values().stream().filter((last) -> last.setup() != null).toList();
 	}
 
+	public List<BackupRecord> ofKind(String kind) {
+		return this.map.copy().all().values().stream().filter((last) -> last.subject().kind().equals(kind)).toList();
+	}
+
 	/** Returns the projects that have data on a host, from memory. */
 	public List<BackupSubject> withDataOn(NodeName host) {
 		return this.subjects.projects()

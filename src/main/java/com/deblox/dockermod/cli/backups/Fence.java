@@ -1,0 +1,88 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.util.List;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+
+/**
+ * A snapshot whose tags say that the cluster has replaced some data of a host. That host
+ * can run on apart, with the cluster's id and the repository's password. The fence lists
+ * the backups that its data had, so no clock decides which ones are later.
+ */
+record Fence(StoredBackup snapshot) {
+
+	/** Older versions do not list snapshots with this tag. */
+	static final String TAG = "dockermod-fence";
+
+	/** Names a daemon whose data a backup has, and that of a fence. */
+	static final String DAEMON = "daemon";
+
+	static final String LOST = "lost";
+
+	static final String COVERS = "covers";
+
+	/** Covers all subjects. */
+	static final String ALL = "all";
+
+	static final String KEPT = "kept";
+
+	/** No other host had the name, so it identifies the backups that name no daemon. */
+	static final String BY_NAME = "by-name";
+
+	/** Names a loss whose host was back in the cluster when the snapshot was made. */
+	static final String RETURNED = "returned";
+
+	/** Leaves out the host, which a subject names only while another has its name. */
+	static String keyOf(BackupSubject subject) {
+		return String.join("/", subject.kind(), subject.owner(), subject.name());
+	}
+
+	String daemon() {
+		return this.snapshot.value(DAEMON);
+	}
+
+	String host() {
+		return this.snapshot.host();
+	}
+
+	/** Tells the losses of one daemon apart. */
+	long lost() {
+		return Long.parseLong("0" + this.snapshot.value(LOST));
+	}
+
+	String loss() {
+		return daemon() + "@" + lost();
+	}
+
+	List<String> covered() {
+		return this.snapshot.values(COVERS);
+	}
+
+	/** Whether a backup can be of the data, from before or after its replacement. */
+	boolean concerns(StoredBackup backup) {
+		List<String> daemons = backup.values(DAEMON);
+		boolean isOfHost = daemons.isEmpty()
+				? this.snapshot.tags().contains(BY_NAME)
+						&& (backup.host().equals(host()) || backup.subject().equals(StoredBackup.CLUSTER))
+				: daemons.contains(daemon());
+		return isOfHost && (this.snapshot.tags().contains(StoredBackup.tag(COVERS, ALL))
+				|| this.snapshot.tags().contains(StoredBackup.tag(COVERS, keyOf(backup.subject()))));
+	}
+
+	/**
+	 * Whether a backup has the data from after its replacement.
+	 * @param others show on which machine an older version has saved the cluster's part
+	 */
+	boolean excludes(StoredBackup backup, List<StoredBackup> others) {
+		if (!concerns(backup) || this.snapshot.tags().contains(StoredBackup.tag(KEPT, backup.key()))
+				|| backup.values(RETURNED).contains(loss())) {
+			return false;
+		}
+		return !backup.values(DAEMON).isEmpty() || !backup.subject().equals(StoredBackup.CLUSTER)
+				|| backup.writer().equals(host())
+				|| others.stream()
+					.anyMatch((one) -> one.host().equals(host()) && one.writer().equals(backup.writer())
+							&& !one.subject().equals(StoredBackup.CLUSTER) && excludes(one, List.of()));
+	}
+
+}

@@ -1,0 +1,213 @@
+package com.deblox.dockermod.cli.backups;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.ClusterHosts;
+import com.deblox.dockermod.cli.CommandException;
+
+/**
+ * Keeps the {@link Fence}s of a repository in line with what the cluster knows. Only a
+ * loss that the cluster has recorded makes one, because a host that runs apart also
+ * misses the others.
+ */
+final class Fencing {
+
+	/** Linux limits the length of each argument. */
+	private static final int TAGS_AN_ARGUMENT = 200;
+
+	private final NightlyClient client;
+
+	private final Repository repository;
+
+	private final RepositoryContents snapshots;
+
+	private final ClusterHosts hosts;
+
+	/** The time up to which a restore of the cluster has taken its backups. */
+	private final Instant restored;
+
+	/**
+	 * Asks the cluster.
+	 * @param snapshots what still counts if a fence is new
+	 */
+	Fencing(NightlyClient client, Repository repository, RepositoryContents snapshots) {
+		this.client = client;
+		this.repository = repository;
+		this.snapshots = snapshots;
+		this.hosts = client.clusterHosts();
+		this.restored = client.findRestoreTime().orElse(Instant.EPOCH);
+	}
+
+	/** Adds the fences after a restore, which has worked also if this fails. */
+	static void afterRestore(NightlyClient client, Repository repository, RepositoryContents before,
+			BackupOutput output) {
+		try {
+			String cluster = client.clusterId();
+			if (before.all().stream().allMatch((one) -> one.value("cluster").equals(cluster))) {
+				Fencing fencing = new Fencing(client, repository, before);
+				fencing.add(fencing.ofLosses());
+			}
+		}
+		catch (CommandException ex) {
+			output.warning("Until the next 'dockermod backups run', " + repository
+					+ " does not know that the data of a lost host is replaced, so keep that host off. "
+					+ ex.getMessage());
+		}
+	}
+
+	ClusterSide side() {
+		if (this.hosts.daemons().isEmpty()) {
+			return ClusterSide.UNKNOWN;
+		}
+		List<Fence> own = this.snapshots.fences().stream().filter((fence) -> isLiving(fence.daemon())).toList();
+		return new ClusterSide(this.client.host(), this.hosts.daemons(),
+				own.stream().filter(this::hasReturned).map(Fence::loss).distinct().toList(),
+				own.stream().filter((fence) -> !hasReturned(fence)).toList());
+	}
+
+	private boolean isLiving(String daemon) {
+		return this.hosts.daemons().containsValue(daemon);
+	}
+
+	/** A host that runs apart has never heard of its own loss. */
+	private boolean hasReturned(Fence fence) {
+		return this.snapshots.hasReturned(fence) || (isLiving(fence.daemon()) && (this.hosts.losses()
+			.stream()
+			.anyMatch((loss) -> loss.daemon().equals(fence.daemon()) && loss.lost() >= fence.lost())
+				|| this.restored.toEpochMilli() >= fence.lost()));
+	}
+
+	/** Adds all missing fences, and returns whether there were any. */
+	boolean update() {
+		return add(Stream.concat(ofLosses(), ofFormerCluster()));
+	}
+
+	/** Notes that the restore of the cluster has taken replaced hosts into service. */
+	void lift(List<Fence> fences) {
+		if (!fences.isEmpty()) {
+			write(fences.stream().map((fence) -> StoredBackup.tag(Fence.RETURNED, fence.loss())).distinct().toList());
+		}
+	}
+
+	/** Tells the cluster when each replaced host has last written a backup. */
+	void report(Instant oldest) {
+		Map<String, Long> last = new TreeMap<>();
+		List<StoredBackup> replaced = this.snapshots.backups()
+			.stream()
+			.filter((one) -> one.isReplaced() && one.time().isAfter(oldest))
+			.toList();
+		for (Fence fence : this.snapshots.fences()) {
+			if (hasReturned(fence)) {
+				last.putIfAbsent(fence.host(), 0L);
+			}
+			else {
+				replaced.stream()
+					.filter((one) -> fence.excludes(one, replaced))
+					.forEach((one) -> last.merge(fence.host(), one.time().toEpochMilli(), Math::max));
+			}
+		}
+		// an older node would take this report for the end of a night
+		if (!last.isEmpty() && !this.hosts.daemons().isEmpty()) {
+			this.client.reportReplaced(last);
+		}
+	}
+
+	private Stream<Wanted> ofLosses() {
+		return this.hosts.losses()
+			.stream()
+			.filter(ClusterHosts.Loss::gone)
+			.map((loss) -> new Wanted(loss.dockerInstance(), loss.daemon(), loss.lost(),
+					!this.hosts.daemons().containsKey(loss.dockerInstance()),
+					Stream.concat(Stream.of(StoredBackup.CLUSTER), loss.replaced().stream())
+						.map(Fence::keyOf)
+						.distinct()
+						.toList()));
+	}
+
+	/**
+	 * A restored cluster replaces the former one only with its first backup, because an
+	 * exercise makes none.
+	 */
+	private Stream<Wanted> ofFormerCluster() {
+		Map<String, String> names = new TreeMap<>();
+		if (!this.hosts.daemons().isEmpty()) {
+			for (StoredBackup one : this.snapshots.backups()) {
+				if (!one.time().isAfter(this.restored)) {
+					one.values(Fence.DAEMON).forEach((daemon) -> names.putIfAbsent(daemon, "a former host"));
+					if (!one.host().isEmpty() && !one.value(Fence.DAEMON).isEmpty()) {
+						names.put(one.value(Fence.DAEMON), one.host());
+					}
+				}
+			}
+		}
+		return names.entrySet()
+			.stream()
+			.filter((former) -> !this.hosts.members().contains(former.getKey()))
+			.map((former) -> new Wanted(former.getValue(), former.getKey(), this.restored.toEpochMilli(), false,
+					List.of(Fence.ALL)));
+	}
+
+	private boolean add(Stream<Wanted> wanted) {
+		if (side().isReplaced()) {
+			return false;
+		}
+		List<List<String>> missing = wanted.map(this::tagsOf).filter((tags) -> !tags.isEmpty()).toList();
+		missing.forEach(this::write);
+		return !missing.isEmpty();
+	}
+
+	/** Returns no tags if the repository has fences for all of it. */
+	private List<String> tagsOf(Wanted wanted) {
+		List<String> lacking = new ArrayList<>(wanted.subjects());
+		this.snapshots.fences()
+			.stream()
+			.filter((fence) -> fence.daemon().equals(wanted.daemon()) && fence.lost() == wanted.lost())
+			.forEach((fence) -> lacking.removeAll(fence.covered()));
+		if (lacking.isEmpty()) {
+			return List.of();
+		}
+		List<String> tags = new ArrayList<>(List.of(StoredBackup.tag("host", wanted.host()),
+				StoredBackup.tag(Fence.DAEMON, wanted.daemon()), StoredBackup.tag(Fence.LOST, wanted.lost())));
+		if (wanted.byName()) {
+			tags.add(Fence.BY_NAME);
+		}
+		lacking.forEach((subject) -> tags.add(StoredBackup.tag(Fence.COVERS, subject)));
+		Fence fence = new Fence(new StoredBackup("", Instant.EPOCH, "", List.copyOf(tags)));
+		this.snapshots.backups()
+			.stream()
+			.filter((one) -> one.hasResult() && fence.concerns(one))
+			.forEach((one) -> tags.add(StoredBackup.tag(Fence.KEPT, one.key())));
+		return tags;
+	}
+
+	/** It needs no second step, so the lock of a dead host's upload is not in its way. */
+	private void write(List<String> tags) {
+		List<String> arguments = new ArrayList<>(List.of("backup", "--json", "--stdin", "--stdin-filename", "fence.txt",
+				"--tag", Fence.TAG + "," + StoredBackup.tag("cluster", this.client.clusterId())));
+		tags.stream()
+			.gather(Gatherers.windowFixed(TAGS_AN_ARGUMENT))
+			.forEachOrdered((some) -> arguments.addAll(List.of("--tag", String.join(",", some))));
+		try (Restic restic = this.repository.start(arguments)) {
+			restic.input()
+				.write("The tags of this snapshot say whose data the cluster has replaced. Keep it.\n"
+					.getBytes(StandardCharsets.UTF_8));
+			restic.finish();
+		}
+		catch (IOException ex) {
+			throw Repository.failure(ex);
+		}
+	}
+
+	/** The fence that a loss needs. */
+	private record Wanted(String host, String daemon, long lost, boolean byName, List<String> subjects) {
+	}
+
+}
