@@ -60,6 +60,11 @@ labs_down() {
   done
 }
 
+# The version of restic that Debian 13 has, and an S3 server.
+need_s3() {
+  need_from_conda s3 rclone restic=0.18 rclone
+}
+
 need_lab_programs() {
   need_engine_packages
   need_registry_package

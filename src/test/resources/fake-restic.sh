@@ -1,9 +1,11 @@
 #!/bin/sh
 # Stands in for restic in the fast tests, because each real start takes half a second for its key. A snapshot is a folder, whose id
 # changes with its tags. It applies no policy of 'forget'. The files fails-VERB, needs-agent and append-only in HOME change the storage.
+# The script in the file instead takes the place of each command.
 set -eu
 shift
 echo "$*" >>"$HOME/restic.log"
+[ ! -e "$HOME/instead" ] || exec sh "$HOME/instead"
 verb=$1
 shift
 

@@ -126,6 +126,10 @@ public final class BackupsCommand implements Callable<Integer> {
 		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
 		BackupRun run = hourly ? new HourlyRun(client, settings, this.parent.environment(), output)
 				: new NightlyRun(client, settings, this.parent.environment(), output);
+		// the timers have this option
+		if (unlessDone && !this.parent.environment().terminal()) {
+			run.repository.outlastOutages();
+		}
 		return options.dryRun ? run.preview() : run.run(unlessDone);
 	}
 

@@ -11,7 +11,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,9 +40,14 @@ final class Repository {
 	/** A project with jobs cannot be deployed during its backup. */
 	static final Duration HOURLY_LIMIT = Duration.ofMinutes(10);
 
+	/** A wrong key looks like an outage to restic, and somebody waits for the command. */
+	private static final Duration OPENING = Duration.ofSeconds(15);
+
 	private static final Pattern TOO_OLD = Pattern.compile("restic 0\\.(\\d|1[0-3])\\.\\d+");
 
 	private static final Duration POLL = Duration.ofSeconds(5);
+
+	private static final int MOST_ERRORS = 20;
 
 	private static final int CHECKED_PARTS = 28;
 
@@ -53,6 +60,10 @@ final class Repository {
 	private Duration patience = LOCK_TIME;
 
 	private boolean isHourly;
+
+	private boolean outlastsOutages;
+
+	private final Set<String> shownErrors = ConcurrentHashMap.newKeySet();
 
 	Repository(NightlySettings settings, CliEnvironment environment, LinePrinter err) {
 		this.settings = settings;
@@ -82,6 +93,11 @@ final class Repository {
 		return hourly;
 	}
 
+	/** Lets restic wait as long as it likes for a storage that it cannot open. */
+	void outlastOutages() {
+		this.outlastsOutages = true;
+	}
+
 	String tagOfRun() {
 		return this.isHourly ? StoredBackup.HOURLY : StoredBackup.OURS;
 	}
@@ -95,7 +111,15 @@ final class Repository {
 	}
 
 	Restic start(List<String> arguments) throws IOException {
-		return new Restic(this.settings, this.environment, arguments, this.isHourly ? HOURLY_LIMIT : Restic.LIMIT);
+		Duration limit = this.isHourly ? HOURLY_LIMIT : Restic.LIMIT;
+		return new Restic(this.settings, this.environment, arguments,
+				new Restic.Limits(limit, this.outlastsOutages ? Restic.LIMIT : OPENING), this::showError);
+	}
+
+	private void showError(String error) {
+		if (this.shownErrors.size() < MOST_ERRORS && this.shownErrors.add(error)) {
+			this.err.printNow("Warning: restic tries again after this error of " + this + ": " + error);
+		}
 	}
 
 	String run(String... arguments) {
@@ -156,8 +180,11 @@ final class Repository {
 
 	private String listSnapshots() {
 		try {
-			return run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS, "--tag", StoredBackup.HOURLY,
-					"--tag", Fence.TAG);
+			String json = run("snapshots", "--no-lock", "--json", "--tag", StoredBackup.OURS, "--tag",
+					StoredBackup.HOURLY, "--tag", Fence.TAG);
+			// the address and the credentials have worked, so a later error can pass
+			outlastOutages();
+			return json;
 		}
 		catch (CommandException ex) {
 			// an old restic goes on with the repository that it has created

@@ -6,17 +6,15 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.BulkStream;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.ProcessText;
-import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,18 +26,23 @@ final class Restic extends BulkStream {
 	/** A storage that hangs must not keep the next night's run from starting. */
 	static final Duration LIMIT = Duration.ofHours(20);
 
-	private static final int LAST_LINES = 4;
-
 	private final String verb;
 
 	private final Process process;
 
-	private final CompletableFuture<String> errors;
+	private final ResticErrors errors = new ResticErrors();
 
-	private volatile @Nullable Duration exceeded;
+	private final CompletableFuture<Void> reader;
 
-	Restic(NightlySettings settings, CliEnvironment environment, List<String> arguments, Duration limit)
-			throws IOException {
+	private volatile @Nullable String abandoned;
+
+	/**
+	 * Starts restic.
+	 * @param storageErrors gets the first error after which restic tries again, in
+	 * another thread
+	 */
+	Restic(NightlySettings settings, CliEnvironment environment, List<String> arguments, Limits limits,
+			Consumer<String> storageErrors) throws IOException {
 		Path program = environment.program("restic");
 		if (program == null) {
 			throw new IOException("restic is not installed: run 'apt install restic'");
@@ -52,28 +55,44 @@ final class Restic extends BulkStream {
 		builder.environment().putAll(settings.variables());
 		this.verb = arguments.getFirst();
 		this.process = builder.start();
-		this.errors = CompletableFuture.supplyAsync(this::lastErrors, Thread::startVirtualThread);
-		this.process.onExit().orTimeout(limit.toSeconds(), TimeUnit.SECONDS).whenComplete((ended, timeout) -> {
-			this.exceeded = (timeout != null) ? limit : null;
-			kill();
+		this.reader = CompletableFuture.runAsync(() -> readErrors(limits, storageErrors), Thread::startVirtualThread);
+		this.process.onExit().orTimeout(limits.whole().toSeconds(), TimeUnit.SECONDS).whenComplete((ended, timeout) -> {
+			if (timeout != null) {
+				giveUp("'restic " + this.verb + "' has not ended within " + limits.whole().toMinutes()
+						+ " minutes: check the storage and its connection");
+			}
 		});
 	}
 
-	private String lastErrors() {
-		Deque<String> last = new ArrayDeque<>();
+	private void readErrors(Limits limits, Consumer<String> storageErrors) {
+		boolean isFirst = true;
 		try (BufferedReader lines = this.process.errorReader(StandardCharsets.UTF_8)) {
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-				// after some errors, restic prints its stack
-				if (!line.matches("\\s*|\t.*|(github\\.com/|main\\.|runtime\\.|golang\\.org/)\\S+")
-						&& last.add(line.strip()) && last.size() > LAST_LINES) {
-					last.remove();
+				String error = this.errors.add(line);
+				if (error != null && isFirst) {
+					isFirst = false;
+					limitOpening(limits.opening());
+					storageErrors.accept(error);
 				}
 			}
 		}
 		catch (IOException ex) {
-			last.add(ex.toString());
+			this.errors.add(ex.toString());
 		}
-		return CliJson.printable(String.join("; ", last));
+	}
+
+	private void limitOpening(Duration limit) {
+		this.process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).whenComplete((ended, timeout) -> {
+			if (timeout != null && this.errors.failsToOpen()) {
+				giveUp("restic could not open the repository within " + limit.toSeconds()
+						+ " seconds: check its address, and the storage's credentials and certificate");
+			}
+		});
+	}
+
+	private void giveUp(String reason) {
+		this.abandoned = reason;
+		kill();
 	}
 
 	OutputStream input() {
@@ -97,13 +116,11 @@ final class Restic extends BulkStream {
 	public int read(byte[] bytes, int offset, int length) throws IOException {
 		int read = this.process.getInputStream().read(bytes, offset, length);
 		if (read < 0 && this.process.onExit().join().exitValue() != 0) {
-			Duration limit = this.exceeded;
-			if (limit != null) {
-				throw new IOException("'restic " + this.verb + "' has not ended within " + limit.toMinutes()
-						+ " minutes: check the storage and its connection");
-			}
-			throw new IOException("'restic " + this.verb + "' has failed with status " + this.process.exitValue() + ": "
-					+ this.errors.completeOnTimeout("", 5, TimeUnit.SECONDS).join());
+			this.reader.thenApply((done) -> true).completeOnTimeout(false, 5, TimeUnit.SECONDS).join();
+			String reason = this.abandoned;
+			String last = this.errors.toString();
+			throw new IOException((reason != null) ? reason + (last.isEmpty() ? "" : ". Its last error was: " + last)
+					: "'restic " + this.verb + "' has failed with status " + this.process.exitValue() + ": " + last);
 		}
 		return read;
 	}
@@ -119,6 +136,14 @@ final class Restic extends BulkStream {
 	public void close() {
 		kill();
 		this.process.onExit().completeOnTimeout(this.process, 10, TimeUnit.SECONDS).join();
+	}
+
+	/**
+	 * How long restic may take.
+	 *
+	 * @param opening counts from the first error of a storage that restic cannot open
+	 */
+	record Limits(Duration whole, Duration opening) {
 	}
 
 }

@@ -50,6 +50,10 @@ record ServersSetup(BackupServers servers, String location, UnaryOperator<Nightl
 			output().say("The servers " + (dryRun ? "would store " : "store ") + String.join(", ", given.keySet())
 					+ " from this machine.");
 		}
+		if (command().environment().variable("RESTIC_CACERT") != null) {
+			output().warning(
+					"The servers do not get RESTIC_CACERT, which names a file of this machine: on each server, copy that certificate to /usr/local/share/ca-certificates/storage.crt, and run 'update-ca-certificates'.");
+		}
 		for (SetupServer server : chosen) {
 			SetupServer.Result preview = server.run(Stream.concat(arguments.stream(), Stream.of("--dry-run")).toList(),
 					given);
