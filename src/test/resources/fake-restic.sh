@@ -56,6 +56,9 @@ case $verb in
     ;;
   dump) cat "$2/data" ;;
   forget) [ "$1" = --tag ] || rm -r "$@" ;;
-  init | cat | list | prune | check) ;;
+  list) [ ! -d ../locks ] || ls ../locks ;;
+  cat) [ "$1" != lock ] || cat "../locks/$2" ;;
+  unlock) [ $# = 0 ] || rm -r ../locks ;;
+  init | prune | check) ;;
   *) fail "unknown command $verb" ;;
 esac

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * lease.
  */
 abstract class BackupRun implements BackupSeries.Destination {
+
+	private static final int MOST_PAUSES = 20;
 
 	final NightlyClient client;
 
@@ -56,13 +59,16 @@ abstract class BackupRun implements BackupSeries.Destination {
 		this.client = client;
 		this.settings = settings;
 		this.repository = repository;
-		this.lease = new NightlyLease(client, clock, output.err());
+		this.lease = new NightlyLease(LeaseHolder.BACKUP, client, clock, output.err());
 		this.clock = clock;
 		this.output = output;
 	}
 
-	/** Returns the exit status. */
-	abstract int run(boolean unlessDone);
+	/** The timers of two hosts fire within this time of each other. */
+	abstract Duration window();
+
+	/** Returns how long it waits for another run. */
+	abstract Duration maxWait();
 
 	/** Does the steps of the run, and returns the exit status. */
 	abstract int save();
@@ -101,23 +107,51 @@ abstract class BackupRun implements BackupSeries.Destination {
 	}
 
 	/**
+	 * Makes a run, and returns the exit status. One that has given way to a restore goes
+	 * on afterwards as a new one, because the cluster has changed.
+	 */
+	static int run(Supplier<BackupRun> runs, boolean unlessDone) {
+		BackupRun run = runs.get();
+		Instant began = run.clock.instant();
+		Instant since = unlessDone ? began.minus(run.window()) : Instant.MAX;
+		for (int pauses = 0;; pauses++) {
+			try {
+				return run.run(since, pauses == 0);
+			}
+			catch (CommandException ex) {
+				if (!run.lease.hasYielded() || pauses == MOST_PAUSES) {
+					throw ex;
+				}
+			}
+			run.output.say("A restore goes first, and this run goes on afterwards.");
+			since = unlessDone ? since : began;
+			run = runs.get();
+		}
+	}
+
+	private int run(Instant since, boolean maySkip) {
+		return this.lease.holdDuring(maxWait(), () -> saveUnlessDone(since, maySkip));
+	}
+
+	/**
 	 * Saves what is due, once the run has its lease.
 	 * @param since another run's backups from after this time are not repeated
-	 * @param window how far the clock of that run can be ahead
+	 * @param maySkip whether it ends at once if such a run has saved everything
 	 */
-	int saveUnlessDone(Instant since, Duration window) {
+	private int saveUnlessDone(Instant since, boolean maySkip) {
 		try {
 			RepositoryContents snapshots = ownSnapshots();
 			this.before = snapshots.backups();
+			this.repository.removeLocksOf(() -> new DeadHosts(this.client.clusterHosts(), snapshots));
 			this.client.reportStorage(new Storage(this.settings));
 			boolean trustsOthers = fence(snapshots);
 			// a snapshot from a clock that was wrong must not end all later backups
-			Instant until = this.clock.instant().plus(window);
+			Instant until = this.clock.instant().plus(window());
 			this.recent = this.before.stream()
 				.filter((one) -> one.isComplete() && one.time().isAfter(since) && one.time().isBefore(until))
 				.filter((one) -> trustsOthers && accepts(one) && !snapshots.hasFenceAfter(one, until))
 				.toList();
-			if (this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
+			if (maySkip && this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
 				skip();
 				return ExitStatus.SUCCESS;
 			}
@@ -125,7 +159,9 @@ abstract class BackupRun implements BackupSeries.Destination {
 			return save();
 		}
 		catch (CommandException ex) {
-			attempt("The cluster does not know of this failure", () -> report(ex.getMessage()));
+			if (!this.lease.hasYielded()) {
+				attempt("The cluster does not know of this failure", () -> report(ex.getMessage()));
+			}
 			throw ex;
 		}
 	}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.backups;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -124,13 +125,16 @@ public final class BackupsCommand implements Callable<Integer> {
 		NightlyClient client = new NightlyClient(this.parent::node);
 		NightlySettings settings = options.addTo(settings());
 		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
-		BackupRun run = hourly ? new HourlyRun(client, settings, this.parent.environment(), output)
-				: new NightlyRun(client, settings, this.parent.environment(), output);
-		// the timers have this option
-		if (unlessDone && !this.parent.environment().terminal()) {
-			run.repository.outlastOutages();
-		}
-		return options.dryRun ? run.preview() : run.run(unlessDone);
+		Supplier<BackupRun> runs = () -> {
+			BackupRun run = hourly ? new HourlyRun(client, settings, this.parent.environment(), output)
+					: new NightlyRun(client, settings, this.parent.environment(), output);
+			// the timers have this option
+			if (unlessDone && !this.parent.environment().terminal()) {
+				run.repository.outlastOutages();
+			}
+			return run;
+		};
+		return options.dryRun ? runs.get().preview() : BackupRun.run(runs, unlessDone);
 	}
 
 	@Command(

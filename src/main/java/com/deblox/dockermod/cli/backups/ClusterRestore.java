@@ -47,7 +47,7 @@ public final class ClusterRestore {
 		this.output = output;
 		this.repository = new Repository(settings, environment, output.err());
 		this.client = client;
-		this.lease = new NightlyLease(client, environment.clock(), output.err());
+		this.lease = new NightlyLease(LeaseHolder.RESTORE, client, environment.clock(), output.err());
 		this.plan = RecoveryPlan.of(this.repository, at, skipped, environment.clock());
 		this.chosenHosts = chosenHosts;
 	}

@@ -61,7 +61,7 @@ public final class HostRecovery {
 		this.host = host;
 		this.output = new BackupOutput(command.out(), command.err());
 		this.client = new NightlyClient(command::node);
-		this.lease = new NightlyLease(this.client, environment.clock(), command.err());
+		this.lease = new NightlyLease(LeaseHolder.RESTORE, this.client, environment.clock(), command.err());
 		HostLoss loss = readLoss();
 		this.successor = chooseSuccessor(successor);
 		this.repository = new Repository(
@@ -165,12 +165,25 @@ public final class HostRecovery {
 				series.confirmLease();
 				start(part, table);
 			}
+			removeLocks();
 			Fencing.afterRestore(this.client, this.repository, this.snapshots, this.output);
 			noteStillMissing(table);
 			int status = finish(table);
 			sayWhatIsLeft(status);
 			return status;
 		});
+	}
+
+	/** The restores take no lock, but the fence and the next backups do. */
+	private void removeLocks() {
+		try {
+			this.repository.removeLocksOf(() -> new DeadHosts(this.client.clusterHosts(), this.snapshots));
+			this.repository.clearLocks();
+		}
+		catch (CommandException ex) {
+			this.output.warning("The locks that " + this.host + " may have left in the repository are not removed. "
+					+ ex.getMessage());
+		}
 	}
 
 	/**

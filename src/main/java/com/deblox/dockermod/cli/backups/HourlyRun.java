@@ -1,7 +1,6 @@
 package com.deblox.dockermod.cli.backups;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -13,7 +12,6 @@ import tools.jackson.databind.JsonNode;
 /** One hourly backup: the archives that need no stop, and the cluster's part. */
 final class HourlyRun extends BackupRun {
 
-	/** The timers of two hosts fire within this time of each other. */
 	private static final Duration RECENT = Duration.ofMinutes(5);
 
 	/** The other run can fill another repository, so this one waits for it, too. */
@@ -28,9 +26,13 @@ final class HourlyRun extends BackupRun {
 	}
 
 	@Override
-	int run(boolean unlessDone) {
-		Instant since = unlessDone ? this.clock.instant().minus(RECENT) : Instant.MAX;
-		return this.lease.holdDuring(WAIT, () -> saveUnlessDone(since, RECENT));
+	Duration window() {
+		return RECENT;
+	}
+
+	@Override
+	Duration maxWait() {
+		return WAIT;
 	}
 
 	@Override

@@ -56,14 +56,19 @@ public final class NightlyClient {
 		return CliJson.text(ask("POST", path("nightly").with("expected", String.valueOf(expected)), null), "cluster");
 	}
 
-	/** Returns whether the holder has the lease now. */
-	boolean acquireLease(String holder) {
-		return ask("POST", path("lease").with("holder", holder), null).path("acquired").asBoolean(false);
+	/** Takes the lease, or returns who has it. */
+	Optional<LeaseHolder> acquireLease(String holder) {
+		return otherHolder(ask("POST", path("lease").with("holder", holder), null));
 	}
 
 	/** Like {@link #acquireLease}, but gives up before the lease would expire. */
-	boolean renewLease(String holder) {
-		return node().post(path("lease").with("holder", holder)).path("acquired").asBoolean(false);
+	Optional<LeaseHolder> renewLease(String holder) {
+		return otherHolder(node().post(path("lease").with("holder", holder)));
+	}
+
+	private static Optional<LeaseHolder> otherHolder(JsonNode answer) {
+		return answer.path("acquired").asBoolean(false) ? Optional.empty()
+				: Optional.of(new LeaseHolder(CliJson.text(answer, "holder")));
 	}
 
 	void releaseLease(String holder) {

@@ -3,7 +3,6 @@ package com.deblox.dockermod.cli.backups;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,11 +13,12 @@ import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.LinePrinter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets only one nightly run, or one restore of the cluster, work at a time. The work
  * calls {@link #confirm()} before each step. A step that has begun goes on, under the
- * locks of restic and the holds of the nodes.
+ * locks of restic and the holds of the nodes. A restore takes the lease from a backup.
  */
 final class NightlyLease {
 
@@ -27,9 +27,9 @@ final class NightlyLease {
 	/** The nodes end a lease this long after its last renewal. */
 	private static final Duration TERM = Duration.ofMinutes(1);
 
-	private static final Duration MAX_WAIT = Duration.ofHours(12);
+	static final Duration MAX_WAIT = Duration.ofHours(12);
 
-	private final String holder = UUID.randomUUID().toString();
+	private final String kind;
 
 	private final NightlyClient client;
 
@@ -39,9 +39,13 @@ final class NightlyLease {
 
 	private volatile Instant renewed = Instant.EPOCH;
 
-	private volatile boolean isTaken;
+	private volatile String holder = "";
 
-	NightlyLease(NightlyClient client, Clock clock, LinePrinter err) {
+	private volatile @Nullable LeaseHolder takenBy;
+
+	/** The kind is one of {@link LeaseHolder}. */
+	NightlyLease(String kind, NightlyClient client, Clock clock, LinePrinter err) {
+		this.kind = kind;
 		this.clock = clock;
 		this.client = client;
 		this.err = err;
@@ -69,36 +73,60 @@ final class NightlyLease {
 
 	private void acquire(Duration maxWait) {
 		Deadline deadline = Deadline.in(maxWait);
-		for (boolean isFirst = true; !this.client.acquireLease(this.holder); isFirst = false) {
+		String node = this.client.host();
+		LeaseHolder last = null;
+		while (true) {
+			this.holder = LeaseHolder.of(this.kind, node, this.clock.instant()).text();
+			LeaseHolder other = this.client.acquireLease(this.holder).orElse(null);
+			if (other == null) {
+				return;
+			}
 			if (deadline.isExpired()) {
-				throw new CommandException(ExitStatus.FAILED, "Another backup of the cluster has not ended within "
+				throw new CommandException(ExitStatus.FAILED, "This command has waited "
 						+ ((maxWait.toHours() > 1) ? maxWait.toHours() + " hours" : maxWait.toMinutes() + " minutes")
-						+ ": end it on its host");
+						+ " for " + other.describe());
 			}
-			if (isFirst) {
-				this.err.printNow("Waiting for another backup or restore of the cluster …");
+			boolean goesFirst = this.kind.equals(LeaseHolder.RESTORE) && other.is(LeaseHolder.BACKUP);
+			if (!other.equals(last)) {
+				this.err.printNow(goesFirst
+						? "A backup is under way. It pauses after its present step, until this command has ended."
+						: "Waiting for " + other.describe() + ".");
 			}
-			LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+			if (goesFirst) {
+				this.client.releaseLease(other.text());
+			}
+			if (!goesFirst || other.equals(last)) {
+				LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+			}
+			last = other;
 		}
 	}
 
 	/** Fails unless the work still has the lease. */
 	void confirm() {
 		renew();
-		if (this.isTaken || !this.clock.instant().isBefore(this.renewed.plus(TERM))) {
+		if (hasYielded()) {
+			throw new CommandException(ExitStatus.PARTIAL,
+					"This run has ended early, because a restore goes first: repeat the command");
+		}
+		if (this.takenBy != null || !this.clock.instant().isBefore(this.renewed.plus(TERM))) {
 			throw new CommandException(ExitStatus.PARTIAL,
 					"This run has ended early, because it lost contact with the cluster, and another backup or restore may have taken over: check the node with 'dockermod doctor', and repeat the command");
 		}
 	}
 
+	/** Whether a restore has taken the lease from this backup. */
+	boolean hasYielded() {
+		LeaseHolder other = this.takenBy;
+		return other != null && other.is(LeaseHolder.RESTORE) && this.kind.equals(LeaseHolder.BACKUP);
+	}
+
 	private void renew() {
 		Instant asked = this.clock.instant();
 		try {
-			if (!this.isTaken && this.client.renewLease(this.holder)) {
-				this.renewed = asked;
-			}
-			else {
-				this.isTaken = true;
+			if (this.takenBy == null) {
+				this.client.renewLease(this.holder)
+					.ifPresentOrElse((other) -> this.takenBy = other, () -> this.renewed = asked);
 			}
 		}
 		catch (CommandException ex) {

@@ -16,7 +16,6 @@ import com.deblox.dockermod.cli.CliEnvironment;
  */
 final class NightlyRun extends BackupRun {
 
-	/** The timers of two hosts fire within this time of each other. */
 	private static final Duration RECENT = Duration.ofMinutes(30);
 
 	private static final Duration LAST_NIGHT = Duration.ofHours(36);
@@ -26,9 +25,13 @@ final class NightlyRun extends BackupRun {
 	}
 
 	@Override
-	int run(boolean unlessDone) {
-		Instant since = unlessDone ? this.clock.instant().minus(RECENT) : Instant.MAX;
-		return this.lease.holdDuring(() -> saveUnlessDone(since, RECENT));
+	Duration window() {
+		return RECENT;
+	}
+
+	@Override
+	Duration maxWait() {
+		return NightlyLease.MAX_WAIT;
 	}
 
 	@Override

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,6 +60,10 @@ final class Repository {
 	private final LinePrinter err;
 
 	private Duration patience = LOCK_TIME;
+
+	private final ResticLocks locks = new ResticLocks((words) -> run(words.toArray(String[]::new)));
+
+	private Supplier<Predicate<ResticLock>> dead = () -> (lock) -> false;
 
 	private boolean isHourly;
 
@@ -146,21 +152,28 @@ final class Repository {
 		}
 	}
 
-	/** Removes the locks of dead processes, and waits for the others. */
+	/** Names the locks that need not expire. It is asked again during a wait. */
+	void removeLocksOf(Supplier<Predicate<ResticLock>> dead) {
+		this.dead = dead;
+	}
+
+	/** Removes the locks of dead processes and hosts, and returns the others. */
+	List<ResticLock> clearLocks() {
+		return this.locks.clear((lock) -> this.dead.get().test(lock));
+	}
+
+	/** Waits for the locks that {@link #clearLocks()} leaves. */
 	void awaitUnlocked() {
-		for (int round = 0; !run("list", "locks", "--no-lock").isBlank(); round++) {
-			if (round == 1) {
-				this.err.printNow("Waiting for another restic, which has locked " + this + " …");
+		List<ResticLock> left = clearLocks();
+		if (!left.isEmpty()) {
+			this.err.printNow("Waiting for " + this + ", which is locked by " + left.getFirst().describe() + ".");
+		}
+		for (; !left.isEmpty(); left = clearLocks()) {
+			if (!this.patience.isPositive()) {
+				throw new CommandException(ExitStatus.FAILED, this + " stays locked by " + left.getFirst().describe());
 			}
-			if (round > 0) {
-				if (!this.patience.isPositive()) {
-					throw new CommandException(ExitStatus.FAILED, "Another restic keeps " + this
-							+ " locked: end it, or give the cluster a repository of its own");
-				}
-				this.patience = this.patience.minus(POLL);
-				LockSupport.parkNanos(POLL.toNanos());
-			}
-			run("unlock");
+			this.patience = this.patience.minus(POLL);
+			LockSupport.parkNanos(POLL.toNanos());
 		}
 	}
 

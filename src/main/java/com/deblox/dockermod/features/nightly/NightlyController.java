@@ -80,7 +80,7 @@ class NightlyController {
 	}
 
 	@PostMapping("/cluster/backups/lease")
-	Map<String, Boolean> lease(@RequestParam(defaultValue = "") String holder,
+	Map<String, Object> lease(@RequestParam(defaultValue = "") String holder,
 			@RequestParam(defaultValue = "false") boolean release, HttpServletRequest request) {
 		administrator(request);
 		ObservedRequests.onlyReads(request);
@@ -90,7 +90,9 @@ class NightlyController {
 		if (release) {
 			this.lease.release(holder);
 		}
-		return Map.of("acquired", !release && this.lease.acquire(holder));
+		boolean isAcquired = !release && this.lease.acquire(holder);
+		return (isAcquired || release) ? Map.of("acquired", isAcquired)
+				: Map.of("acquired", false, "holder", this.lease.holder());
 	}
 
 	@PostMapping("/cluster/backups/report")

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.nightly;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -30,6 +31,11 @@ public final class RunLease {
 			map().set(KEY, holder, SECONDS, TimeUnit.SECONDS);
 		}
 		return present == null || holder.equals(present);
+	}
+
+	/** Returns an empty string if the lease is free. */
+	String holder() {
+		return Objects.requireNonNullElse(map().get(KEY), "");
 	}
 
 	void release(String holder) {

@@ -138,7 +138,7 @@ final class FakeBackupCluster implements AutoCloseable {
 			if (this.holder.isEmpty() || this.holder.equals(call.query("holder"))) {
 				this.holder = call.query("release").isEmpty() ? call.query("holder") : "";
 			}
-			return Map.of("acquired", this.holder.equals(call.query("holder")));
+			return Map.of("acquired", this.holder.equals(call.query("holder")), "holder", this.holder);
 		});
 		on("/cluster/backups/export", (call) -> Map.of("id", this.id, "secret", this.secret));
 		on("/cluster/backups/import", (call) -> {

@@ -61,6 +61,15 @@ class ReleasedRepositoryTests {
 	}
 
 	@Test
+	void holderOfTheLeaseKeepsItsMeaning() throws IOException {
+		assertThat(Released.samples("nightly-lease")).isNotEmpty().allSatisfy((sample) -> {
+			sample.pin("written", sample::written);
+			assertThat(new LeaseHolder(sample.written()).is(LeaseHolder.BACKUP)).isTrue();
+			assertThat(new LeaseHolder(sample.written()).describe()).contains("at node1 since 2026-01-02T03:04:05Z");
+		});
+	}
+
+	@Test
 	void planTakesTheLastCompleteBackupOfWhatTheClusterHad() throws IOException {
 		for (Sample sample : Released.samples("cluster-backup")) {
 			sample.pin("written", sample::written);

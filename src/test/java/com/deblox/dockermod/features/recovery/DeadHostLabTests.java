@@ -258,7 +258,11 @@ class DeadHostLabTests extends LabTests {
 		sh("notes-db-1", "echo old >/d/rows");
 		run(0, "backups run --hourly");
 		lose("cut");
-		run(0, "nodes recover node3 --successor node2 --yes");
+		await(30).until(() -> node1.send("POST", "/cluster/backups/lease?holder=backup,node2,2026-01-01T03:00:00Z,1")
+			.json()
+			.path("acquired")
+			.asBoolean());
+		assertThat(run(0, "nodes recover node3 --successor node2 --yes")).contains("A backup is under way");
 		sh("notes-db-1", "echo new >/d/rows");
 		await(90).until(() -> runOnNode3("nodes").lines().filter((line) -> line.contains(" lost")).count() == 2);
 		assertThat(runOnNode3("backups run --hourly")).contains("The cluster has replaced node3").endsWith("status 4");
