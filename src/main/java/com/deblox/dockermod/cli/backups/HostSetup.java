@@ -37,6 +37,10 @@ record HostSetup(Invocation parent) {
 		settings.write();
 		client.expect(true);
 		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
+		if (settings.location().startsWith("s3:") && settings.variables().containsKey(NightlySettings.SESSION_TOKEN)) {
+			output.warning("The key comes with " + NightlySettings.SESSION_TOKEN
+					+ ", so it is temporary, and the backups fail once it expires: unset that variable, export a permanent key, and repeat the setup.");
+		}
 		if (new Storage(settings).isOnOwnDisk()) {
 			output.warning(settings
 					+ " is lost with this host, so only the backups of a second host, or a repository elsewhere, protect this host's data.");

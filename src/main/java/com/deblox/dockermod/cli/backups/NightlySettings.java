@@ -43,6 +43,8 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 
 	static final String REPOSITORY = "RESTIC_REPOSITORY";
 
+	static final String SESSION_TOKEN = "AWS_SESSION_TOKEN";
+
 	private static final int DEFAULT_WEEKS = 8;
 
 	private static final String FILE = "nightly.env";
@@ -94,6 +96,10 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 			Map<String, String> variables, Map<String, String> given) {
 		if (new NightlySettings(folder, given).hasPassword()) {
 			variables.keySet().removeIf((name) -> name.startsWith(PASSWORD));
+		}
+		// a session token belongs to one key
+		if (given.containsKey("AWS_ACCESS_KEY_ID")) {
+			variables.remove(SESSION_TOKEN);
 		}
 		variables.putAll(given);
 		variables.remove(REPOSITORY + "_FILE");

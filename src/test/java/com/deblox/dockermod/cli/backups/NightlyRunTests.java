@@ -244,6 +244,20 @@ class NightlyRunTests {
 	}
 
 	@Test
+	void setupWarnsOfATemporaryKeyAndDropsItsTokenWithTheNextKey() {
+		String setup = "backups setup s3:http://127.0.0.1:1/bucket";
+		this.host.env.putAll(Map.of("AWS_ACCESS_KEY_ID", "temporary", "AWS_SESSION_TOKEN", "token"));
+		assertThat(this.host.run(0, setup)).contains("it is temporary");
+		this.host.env.keySet().removeIf((name) -> name.startsWith("AWS_"));
+		assertThat(this.host.run(0, setup)).contains("it is temporary");
+		this.host.env.put("AWS_ACCESS_KEY_ID", "permanent");
+		assertThat(this.host.run(0, setup)).doesNotContain("it is temporary");
+		assertThat(this.home.resolve("nightly.env")).content()
+			.contains("permanent")
+			.doesNotContain("AWS_SESSION_TOKEN");
+	}
+
+	@Test
 	void setupThatNeedsTheShellsAgentFailsAndKeepsTheEarlierOne() throws IOException {
 		Files.createFile(this.home.resolve("needs-agent"));
 		this.host.env.put("SSH_AUTH_SOCK", this.home + "/agent");
