@@ -13,7 +13,8 @@ WORKDIR /dockermod
 RUN script/build-for-image
 # The modes of a clone depend on the umask.
 RUN target/runtime/bin/java -Djarmode=tools -jar target/dockermod.jar extract --force --destination /image/usr/lib/dockermod && \
-    cp -R target/runtime src/main/dist/*.options src/main/dist/aot-cache src/main/dist/healthy /image/usr/lib/dockermod && \
+    cp -R target/runtime src/main/dist/*.options src/main/resources/name-server.options src/main/dist/aot-cache src/main/dist/healthy \
+      src/main/dist/name-server /image/usr/lib/dockermod && \
     mkdir -p /image/usr/bin /image/etc/dockermod && cp src/main/deb/dockermod /image/usr/bin && \
     cp -R config/application.yaml hazelcast.yaml templates /image/etc/dockermod && \
     script/compose-for-image /image && chmod -R go=rX /image

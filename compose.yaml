@@ -38,6 +38,28 @@ services:
       - ./secret:/run/secrets/secret:ro
       - ./token:/run/secrets/token:ro
       - ./hazelcast.yaml:/etc/dockermod/hazelcast.yaml:ro
+  # Resolves the names in spread networks, also while the node is down. It needs the extended image of docs/image.md.
+  names:
+    profiles: [spread]
+    image: ${DOCKERMOD_IMAGE:-dockermod:latest}
+    entrypoint: [/usr/lib/dockermod/name-server, ALWAYS]
+    network_mode: host
+    restart: unless-stopped
+    cpu_shares: 52000
+    # the node reports it if this service does not answer
+    healthcheck:
+      disable: true
+    user: "0"
+    read_only: true
+    cap_drop:
+      - ALL
+    # it restores its firewall rules after a reboot
+    cap_add:
+      - NET_ADMIN
+    security_opt:
+      - no-new-privileges
+    volumes:
+      - state:/var/lib/dockermod:ro
 volumes:
   socket:
   state:

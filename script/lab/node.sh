@@ -35,6 +35,7 @@ launch_node() {
       -XX:-C1Profile{Calls,VirtualCalls,InlinedCalls,Branches,Checkcasts})
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
+  [[ -z ${DOCKERMOD_LAB_BUILD-} ]] || stop_foreign_name_server "$host" "$application"
   mapfile -t apart < <(with_own_files "$host" node)
   # These are variables, because an older build refuses unknown settings in its file. The users greedy and hungry have limits.
   for user in GREEDY HUNGRY; do
@@ -52,6 +53,17 @@ launch_node() {
   DOCKERMOD_USERS_BUILDS=true DOCKERMOD_USERS_PUSHREGISTRIES=$REGISTRY DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
     DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
     spawn "$host" "$folder" node "${apart[@]}" "$java" "@$application/jvm.options" "${faster[@]}" -jar "$application/dockermod.jar" "$@"
+}
+
+# stop_foreign_name_server HOST APPLICATION takes the steps of a downgrade: a release without the name server needs its port.
+stop_foreign_name_server() {
+  local pid
+  for pid in $(ip netns pids "$(netns_of "$1")"); do
+    if grep -qsz 'NameServerMain$' "/proc/$pid/cmdline" && ! grep -qszF "$2/" "/proc/$pid/cmdline"; then
+      kill -KILL "$pid" || true
+      rm -rf "$(folder_of "$1")/names"
+    fi
+  done
 }
 
 # Without it, the networks that span the hosts of the lab have no encryption.

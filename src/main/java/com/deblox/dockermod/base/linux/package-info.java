@@ -1,8 +1,7 @@
 /**
  * The operating system of this host: its paths, ports, firewall and programs. It also
  * calls functions of Linux that Java has no API for: other socket families, WireGuard
- * links, child processes that inherit sockets, the user of a connection, and the
- * container of a process.
+ * links, the user of a connection, and the container of a process.
  */
 @ApplicationModule(id = "linux", allowedDependencies = {})
 @NullMarked

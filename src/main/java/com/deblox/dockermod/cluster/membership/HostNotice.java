@@ -50,6 +50,9 @@ public record HostNotice(Kind kind, NodeName node, UUID member, String address, 
 		/** The node reaches a larger part of the cluster, and has not joined it. */
 		APART,
 
+		/** The name server of the spread networks does not answer. */
+		NAME_SERVER_DOWN,
+
 		/** A kind of a later version. */
 		OTHER;
 

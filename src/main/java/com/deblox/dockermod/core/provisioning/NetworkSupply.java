@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -26,8 +25,6 @@ import com.deblox.dockermod.core.index.NetworkDefinition;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.routing.NetworkUse;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,10 +47,8 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 	private static final List<String> COPIED_FIELDS = List.of("Name", "Driver", "EnableIPv4", "EnableIPv6", "Internal",
 			"Attachable", "Options", "Labels", "IPAM");
 
-	private static final Logger logger = LoggerFactory.getLogger(NetworkSupply.class);
-
 	/**
-	 * Creates a new network. If it spans hosts, a second host gets it at once.
+	 * Creates a new network.
 	 * @param spec the spec with the labels of the cluster, which this method can change
 	 * @param node the first host
 	 * @param create sends the spec to the first host
@@ -61,21 +56,7 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 	 */
 	public EngineResponse createFirst(ObjectNode spec, NodeName node, RequestContext context,
 			Supplier<EngineResponse> create) {
-		OverlayPlanner.Created created = this.overlays.create(spec, node, context, create);
-		if (created.second() != null) {
-			try {
-				// the first host adds to the spec of a user, for example the owner
-				String name = new NetworkDetails(spec).exactName();
-				JsonNode inspected = askOne(node, inspect(name, context.privileged())).json();
-				if (inspected != null) {
-					create(name, created.second(), inspected, context.privileged());
-				}
-			}
-			catch (EngineException ex) {
-				logger.warn("No second host answers for the names of a new network: {}", ex.getMessage());
-			}
-		}
-		return created.response();
+		return this.overlays.create(spec, node, context, create);
 	}
 
 	/**

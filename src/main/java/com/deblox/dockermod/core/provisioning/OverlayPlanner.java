@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.provisioning;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,6 @@ import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.NetworkUse;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.routing.PlaceClaims;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -88,10 +86,11 @@ public final class OverlayPlanner {
 	 * @param create sends the spec to that host
 	 * @throws EngineException if the client asked for an overlay that cannot be one
 	 */
-	public Created create(ObjectNode spec, NodeName node, RequestContext context, Supplier<EngineResponse> create) {
+	public EngineResponse create(ObjectNode spec, NodeName node, RequestContext context,
+			Supplier<EngineResponse> create) {
 		String label = new NetworkDetails(spec).label(Labels.PLACEMENT);
 		if (label.isEmpty() ? !this.isSpread.test(spec, context.caller()) : !label.equals(Labels.SPREAD)) {
-			return new Created(create.get(), null);
+			return create.get();
 		}
 		OverlaySpec chosen;
 		try {
@@ -102,12 +101,12 @@ public final class OverlayPlanner {
 				throw ex;
 			}
 			// the setting must not break a project that works on one host
-			return new Created(withWarning(create.get(), ex.getMessage()), null);
+			return withWarning(create.get(), ex.getMessage());
 		}
 		return this.use.createLocked(LOCK, () -> create(spec, chosen, node, context, create));
 	}
 
-	private Created create(ObjectNode spec, OverlaySpec chosen, NodeName node, RequestContext context,
+	private EngineResponse create(ObjectNode spec, OverlaySpec chosen, NodeName node, RequestContext context,
 			Supplier<EngineResponse> create) {
 		Map<NodeName, OverlayHost> hosts = this.hosts.askAll(node, context);
 		String rights = Objects.requireNonNull(hosts.get(node)).rights();
@@ -116,18 +115,10 @@ public final class OverlayPlanner {
 			if (this.warnings.add(warning)) {
 				logger.warn(warning);
 			}
-			return new Created(withWarning(create.get(), warning), null);
+			return withWarning(create.get(), warning);
 		}
-		Overlay overlay = plan(new NetworkDetails(spec), chosen, hosts.values());
-		overlay.writeLabels(spec);
-		EngineResponse response = create.get();
-		NodeName second = hosts.entrySet()
-			.stream()
-			.filter((host) -> !host.getKey().equals(node) && host.getValue().refuse(overlay) == null)
-			.map(Map.Entry::getKey)
-			.min(Comparator.comparing((NodeName name) -> name.compareTo(node) < 0).thenComparing((name) -> name))
-			.orElse(null);
-		return new Created(response, response.isError() ? null : second);
+		plan(new NetworkDetails(spec), chosen, hosts.values()).writeLabels(spec);
+		return create.get();
 	}
 
 	private static EngineResponse withWarning(EngineResponse response, String warning) {
@@ -224,16 +215,6 @@ public final class OverlayPlanner {
 	 */
 	static List<Integer> slicesInOrder(int slices, int rank) {
 		return IntStream.range(0, slices - 1).mapToObj((i) -> slices - 1 - (rank + i) % (slices - 1)).toList();
-	}
-
-	/**
-	 * A new network.
-	 *
-	 * @param response the response of its first host
-	 * @param second the host that should get it, too, and answer for its names while the
-	 * first node restarts; {@code null} if there is none
-	 */
-	public record Created(EngineResponse response, @Nullable NodeName second) {
 	}
 
 	/**

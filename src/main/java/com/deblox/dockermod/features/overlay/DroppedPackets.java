@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.FirewallRule;
+import com.deblox.dockermod.features.names.NameServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

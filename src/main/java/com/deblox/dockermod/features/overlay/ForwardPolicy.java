@@ -9,7 +9,9 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.linux.FirewallChain;
 import com.deblox.dockermod.base.linux.FirewallKind;
+import com.deblox.dockermod.base.linux.NetworkPrograms;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -39,7 +41,7 @@ final class ForwardPolicy {
 				.at("/FirewallBackend/Driver")
 				.asString("")
 				.startsWith("nftables")
-						? findProblems(NetworkPrograms.run(List.of(), Firewall.program("-save"), "-t", "filter"),
+						? findProblems(NetworkPrograms.run(List.of(), FirewallChain.program("-save"), "-t", "filter"),
 								FirewallKind.ofThisHost())
 						: List.of();
 		}

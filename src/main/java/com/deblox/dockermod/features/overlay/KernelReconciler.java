@@ -5,9 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.linux.FirewallChain;
+import com.deblox.dockermod.base.linux.NetworkPrograms;
 import com.deblox.dockermod.base.linux.WireGuardDevice;
 import com.deblox.dockermod.core.networks.Overlay;
+import com.deblox.dockermod.features.names.NameTable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -51,13 +51,7 @@ final class KernelReconciler {
 
 	/** Reads {@code /proc}, which needs neither rights nor programs. */
 	private static boolean hasLinks() {
-		try {
-			return OWN_LINK.matcher(Files.readString(Path.of("/proc/net/dev"), StandardCharsets.ISO_8859_1)).find();
-		}
-		catch (IOException ex) {
-			// other systems than Linux have no such file
-			return false;
-		}
+		return NameTable.readDevices().stream().anyMatch(OWN_LINK.asMatchPredicate());
 	}
 
 	/** Returns the size of the largest packet that leaves this host at an address. */
@@ -92,7 +86,7 @@ final class KernelReconciler {
 				attempt(network, failures, () -> ip(List.of(addition(network))));
 			}
 		}
-		Firewall.apply(kernelState);
+		FirewallChain.apply(Firewall.chains(kernelState));
 		String key = "";
 		if (kernelState.needsTunnel()) {
 			key = applyTunnel(kernelState, links.containsKey(TUNNEL));
@@ -139,7 +133,7 @@ final class KernelReconciler {
 				+ " to " + KernelState.INNER_PORT;
 	}
 
-	private static String linkOf(KernelState.Network network) {
+	static String linkOf(KernelState.Network network) {
 		return VXLAN + network.local().id().substring(0, DockerFormat.SHORT_ID);
 	}
 

@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.overlay;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.core.networks.Subnet;
 
@@ -65,26 +64,15 @@ record KernelState(String address, List<Network> networks) {
 	 *
 	 * @param local the network of the daemon
 	 * @param hosts its other hosts
-	 * @param substitute the gateway whose name server answers while this node is down, or
-	 * an empty string
-	 * @param fixed the addresses of this host's containers outside its slice
 	 */
-	record Network(LocalNetwork local, List<Host> hosts, String substitute, List<String> fixed) {
+	record Network(LocalNetwork local, List<Host> hosts) {
 
 		Network {
-			Subnet subnet = local.overlay().subnet();
 			hosts = hosts.stream().filter((host) -> isAddress(host.address())).toList();
-			substitute = subnet.hasAddress(substitute) ? substitute : "";
-			fixed = fixed.stream().filter(subnet::hasAddress).toList();
 		}
 
 		boolean isEncrypted() {
 			return this.local.overlay().encrypted();
-		}
-
-		/** Returns the addresses and ranges of this host's containers. */
-		List<String> clients() {
-			return Stream.concat(this.fixed.stream(), Stream.of(this.local.overlay().addresses().toString())).toList();
 		}
 
 	}

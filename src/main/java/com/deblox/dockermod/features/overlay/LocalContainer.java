@@ -33,4 +33,10 @@ record LocalContainer(String name, String hostname, boolean usesHostServers, Map
 				DnsSettings.usesHostServers(details.hostConfig()), endpoints);
 	}
 
+	LocalContainer stopped() {
+		Map<String, Segment.Endpoint> stopped = new LinkedHashMap<>(this.endpoints);
+		stopped.replaceAll((network, endpoint) -> endpoint.stopped());
+		return new LocalContainer(this.name, this.hostname, this.usesHostServers, stopped);
+	}
+
 }

@@ -75,6 +75,9 @@ final class LocalSegments implements EventListener {
 
 	private volatile boolean isSubscribed;
 
+	/** Whether this class has read all containers since the daemon's events broke off. */
+	private volatile boolean hasCaughtUp;
+
 	LocalSegments(Engine daemon, ChangeSignal signal) {
 		this.daemon = EngineClient.ofNode(daemon, CALL_TIME).onRefusal(Refusal.BROKE_OFF);
 		this.signal = signal;
@@ -102,6 +105,13 @@ final class LocalSegments implements EventListener {
 		return this.containers.containsKey(container);
 	}
 
+	/**
+	 * Whether this class learns of each start and stop, as it does not without a daemon.
+	 */
+	boolean followsDaemon() {
+		return this.isSubscribed && this.hasCaughtUp;
+	}
+
 	/** Whether the daemon has reported a change that the endpoints do not show yet. */
 	boolean isLate() {
 		return this.inspections.get() > 0;
@@ -119,14 +129,6 @@ final class LocalSegments implements EventListener {
 	/** Returns the containers that are in an overlay, by their ids. */
 	Map<String, LocalContainer> containers() {
 		return Collections.unmodifiableMap(this.containers);
-	}
-
-	/** Finds the running container that has an address. */
-	@Nullable LocalContainer containerAt(String network, String address) {
-		return this.containers.values().stream().filter((container) -> {
-			Segment.Endpoint endpoint = container.endpoints().get(network);
-			return endpoint != null && endpoint.address().equals(address) && !endpoint.names().isEmpty();
-		}).findFirst().orElse(null);
 	}
 
 	/** Returns the addresses that containers have outside this host's slice. */
@@ -160,8 +162,9 @@ final class LocalSegments implements EventListener {
 			ids.forEach(this::refreshSoon);
 			// wait for the inspections, so that the first report has all names, but not
 			// forever, because the daemon can hang on one container
-			this.signal.await(() -> this.isLoaded || !isLate(), CALL_TIME);
+			this.signal.await(() -> this.hasCaughtUp || !isLate(), CALL_TIME);
 			this.isLoaded = true;
+			this.hasCaughtUp = true;
 			this.hasListFailed = false;
 		}
 		catch (EngineException ex) {
@@ -171,12 +174,13 @@ final class LocalSegments implements EventListener {
 	}
 
 	/**
-	 * Forgets the containers of a network while the daemon is down: a daemon that stops
-	 * its containers as it shuts down sends no events for them.
+	 * Takes the containers of a network for stopped while the daemon is down: a daemon
+	 * that stops its containers as it shuts down sends no events for them.
 	 */
-	void forgetIfDaemonIsDown(String network) {
+	void stopIfDaemonIsDown(String network) {
 		if (!this.isSubscribed) {
-			this.containers.values().removeIf((container) -> container.endpoints().containsKey(network));
+			this.containers.replaceAll(
+					(id, container) -> container.endpoints().containsKey(network) ? container.stopped() : container);
 		}
 	}
 
@@ -276,6 +280,7 @@ final class LocalSegments implements EventListener {
 	public void broken(String reason) {
 		// the containers can outlive their daemon, so their names stay
 		this.isSubscribed = false;
+		this.hasCaughtUp = false;
 	}
 
 }

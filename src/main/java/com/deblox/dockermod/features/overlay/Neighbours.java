@@ -61,14 +61,6 @@ final class Neighbours implements AutoCloseable {
 			.toList();
 	}
 
-	/**
-	 * Whether the container of an endpoint has been replaced on another host. A host
-	 * whose node is down cannot withdraw its names itself.
-	 */
-	boolean isSuperseded(Segment.Endpoint endpoint) {
-		return this.directory.isSuperseded(endpoint);
-	}
-
 	/** Follows the hosts of these networks, and no others. */
 	void update(List<LocalNetwork> networks) {
 		List<String> ids = networks.stream().map(LocalNetwork::id).toList();

@@ -23,7 +23,9 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.linux.FirewallChain;
 import com.deblox.dockermod.base.linux.FirewallKind;
+import com.deblox.dockermod.base.linux.NetworkPrograms;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.base.linux.WireGuardDevice;
 import com.deblox.dockermod.core.networks.FreeSubnets;
@@ -107,7 +109,7 @@ public final class OverlayCheck {
 			return "its node lacks the capability CAP_NET_ADMIN: start it with the unit of "
 					+ "the package, or as docs/networks.md says for the jar and the image";
 		}
-		return Stream.of("ip", "bridge", Firewall.program("-restore"))
+		return Stream.of("ip", "bridge", FirewallChain.program("-restore"))
 			.filter((program) -> NetworkPrograms.find(program) == null)
 			.map((program) -> "its node lacks the program " + program + ": install iproute2 and iptables")
 			.findFirst()

@@ -5,16 +5,17 @@ import java.nio.file.Path;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.storage.StateFiles;
+import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.networks.ChosenAddresses;
-import com.deblox.dockermod.core.traffic.Departures;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ OverlayDirectory.class, OverlayFilter.class, NeighbourClient.class, Attachments.class, OverlayCheck.class })
+@Import({ OverlayDirectory.class, OverlayFilter.class, NeighbourClient.class, Attachments.class, OverlayCheck.class,
+		NameTables.class })
 class OverlayConfiguration {
 
 	@Bean
@@ -38,10 +39,16 @@ class OverlayConfiguration {
 	}
 
 	@Bean(initMethod = "start")
+	NamePublisher namePublisher(NameTables tables, StateFiles files, HostNotices notices) {
+		NamePublisher publisher = new NamePublisher(tables, files, notices);
+		tables.departures().addListener(publisher);
+		return publisher;
+	}
+
+	@Bean(initMethod = "start")
 	Overlays overlays(LocalSegments local, Neighbours neighbours, OverlayDirectory directory, ChangeSignal signal,
-			HostResolvers resolvers, Departures departures) {
-		departures.addListener((ids) -> ids.stream().anyMatch(local::has));
-		return new Overlays(local, neighbours, directory, signal, resolvers, departures);
+			NamePublisher names) {
+		return new Overlays(local, neighbours, directory, signal, names);
 	}
 
 	@Bean

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.overlay;
 
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -81,11 +82,12 @@ final class OverlayDirectory {
 	}
 
 	/**
-	 * Whether the container of an endpoint has failed over, or was replaced on another
-	 * host. The index finds it by its short id, which is one of the endpoint's names.
+	 * Whether a container has failed over, or was replaced on another host. A host whose
+	 * node is down cannot withdraw its names itself.
+	 * @param names its names in a network, one of which is its short id
 	 */
-	boolean isSuperseded(Segment.Endpoint endpoint) {
-		return endpoint.names().stream().anyMatch((name) -> this.containers.isSuperseded(null, name));
+	boolean isSuperseded(List<String> names) {
+		return names.stream().anyMatch((name) -> this.containers.isSuperseded(null, name));
 	}
 
 	/** Returns the names and services of a network's containers, also of stopped ones. */

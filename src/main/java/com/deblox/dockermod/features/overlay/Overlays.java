@@ -1,22 +1,18 @@
 package com.deblox.dockermod.features.overlay;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.core.traffic.Departures;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  * <li>follows the hosts that share an overlay ({@link Neighbours}),
  * <li>brings the kernel into the state that they need ({@link KernelReconciler}),
- * <li>opens a name server for each overlay ({@link NameServer}, {@link NameRelay}),
+ * <li>gives the name server its table ({@link NamePublisher}),
  * <li>and writes the report for the neighbours ({@link ReportStream}).
  * </ol>
  * It leaves the kernel as it is when the node stops. On a host without overlays, it only
@@ -46,8 +42,6 @@ final class Overlays implements AutoCloseable {
 	/** The longest wait for neighbours, which are then most likely down. */
 	private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-	private static final Duration LAST_ANSWERS = Duration.ofMillis(200);
-
 	private final LocalSegments local;
 
 	private final Neighbours neighbours;
@@ -56,9 +50,7 @@ final class Overlays implements AutoCloseable {
 
 	private final ChangeSignal signal;
 
-	private final HostResolvers resolvers;
-
-	private final Departures departures;
+	private final NamePublisher names;
 
 	/**
 	 * Signals the changes of {@link #state}. It is a separate signal, so that the thread
@@ -67,10 +59,6 @@ final class Overlays implements AutoCloseable {
 	private final ChangeSignal published = new ChangeSignal();
 
 	private final KernelReconciler kernel = new KernelReconciler();
-
-	private final Map<LocalNetwork, NameServer> servers = new HashMap<>();
-
-	private final NameRelay relay = new NameRelay(NameServer.PORT, NameServer.DNS_PORT);
 
 	private final Thread thread = Thread.ofVirtual().name("overlays").unstarted(this::run);
 
@@ -84,13 +72,12 @@ final class Overlays implements AutoCloseable {
 	private KernelReconciler.Result result = KernelReconciler.Result.NONE;
 
 	Overlays(LocalSegments local, Neighbours neighbours, OverlayDirectory directory, ChangeSignal signal,
-			HostResolvers resolvers, Departures departures) {
-		this.departures = departures;
+			NamePublisher names) {
 		this.local = local;
 		this.neighbours = neighbours;
 		this.directory = directory;
 		this.signal = signal;
-		this.resolvers = resolvers;
+		this.names = names;
 	}
 
 	void start() {
@@ -99,7 +86,12 @@ final class Overlays implements AutoCloseable {
 
 	/** Returns the reason for each overlay that does not work here, by its id. */
 	Map<String, String> failures() {
-		return this.state.failures();
+		Map<String, String> failures = new HashMap<>(this.state.failures());
+		String ofNames = this.names.failure();
+		if (ofNames != null) {
+			this.local.networks().forEach((network) -> failures.putIfAbsent(network.id(), ofNames));
+		}
+		return failures;
 	}
 
 	/** Opens the report for a neighbour, or returns {@code null} if there is none yet. */
@@ -147,28 +139,6 @@ final class Overlays implements AutoCloseable {
 			}
 			this.signal.await(() -> this.signal.count() != changes, repair.remaining());
 		}
-		// clear the interrupt, which has ended the loop, so that the handover can run
-		Thread.interrupted();
-		handOver();
-		this.relay.close();
-		this.servers.values().forEach(NameServer::close);
-	}
-
-	/**
-	 * Hands DNS over to the substitutes before the sockets close, or the queries that
-	 * wait in them would be lost.
-	 */
-	private void handOver() {
-		KernelState kernelState = this.applied;
-		if (kernelState != null && !this.servers.isEmpty()) {
-			try {
-				Firewall.handOver(kernelState);
-				LockSupport.parkNanos(LAST_ANSWERS.toNanos());
-			}
-			catch (IOException ex) {
-				logger.debug("The substitutes answer only after the end of this node", ex);
-			}
-		}
 	}
 
 	private void update(long changes, boolean repairs) {
@@ -183,8 +153,7 @@ final class Overlays implements AutoCloseable {
 		List<LocalNetwork> networks = isDuplicate.getOrDefault(false, List.of());
 		this.neighbours.update(networks);
 		if (isFirst) {
-			// wait for the neighbours' names before the name servers open; a substitute
-			// answers meanwhile
+			// wait for the neighbours' names before the table is replaced
 			this.signal.await(
 					() -> this.neighbours.all().stream().allMatch((other) -> other.state() != Neighbour.State.NEW),
 					PATIENCE);
@@ -192,16 +161,14 @@ final class Overlays implements AutoCloseable {
 		KernelState kernelState = new KernelState(
 				networks.isEmpty() ? "" : this.directory.ownAddress().getAddress().getHostAddress(),
 				networks.stream().map(this::wire).toList());
-		// the sockets must exist before the rules lead to them
-		Map<String, String> failures = new HashMap<>(serve(networks));
+		// the name server must run before the rules lead to it
+		this.names.serve(kernelState);
 		if (repairs || !kernelState.equals(this.applied)) {
 			apply(kernelState);
-			this.servers.values().forEach(NameServer::announce);
-			this.result.deserted().forEach(this.local::forgetIfDaemonIsDown);
+			this.result.deserted().forEach(this.local::stopIfDaemonIsDown);
 			this.neighbours.store();
 		}
-		this.relay.update(routes(kernelState));
-		failures.putAll(this.result.failures());
+		Map<String, String> failures = new HashMap<>(this.result.failures());
 		isDuplicate.getOrDefault(true, List.of())
 			.forEach((network) -> failures.put(network.id(), "the network " + network.name() + " has the addresses of "
 					+ "another host: at the Docker engine of this host, remove its containers and the network"));
@@ -229,25 +196,13 @@ final class Overlays implements AutoCloseable {
 	}
 
 	private KernelState.Network wire(LocalNetwork network) {
-		List<Neighbour> others = this.neighbours.of(network);
-		// each host prefers the neighbour whose name follows its own, so that no host is
-		// the substitute of all
-		String substitute = others.stream()
-			.sorted(Comparator.comparing((Neighbour other) -> other.state() != Neighbour.State.FOLLOWED)
-				.thenComparing((other) -> other.name().compareTo(this.directory.self()) < 0))
-			.map((other) -> other.report().segment(network.id()))
-			.filter(Objects::nonNull)
-			.map(Segment::gateway)
-			.filter((gateway) -> gateway != null && network.overlay().subnet().hasAddress(gateway))
-			.findFirst()
-			.orElse("");
 		return new KernelState.Network(network,
-				others.stream()
+				this.neighbours.of(network)
+					.stream()
 					.filter((other) -> !other.address().isUnresolved())
 					.map((other) -> new KernelState.Host(other.name().value(),
 							other.address().getAddress().getHostAddress(), other.report().key()))
-					.toList(),
-				substitute, this.local.fixedAddresses(network));
+					.toList());
 	}
 
 	private void apply(KernelState kernelState) {
@@ -268,41 +223,6 @@ final class Overlays implements AutoCloseable {
 								(network) -> KernelReconciler.describe(ex))),
 					Set.of());
 		}
-	}
-
-	/** Opens and closes name servers, and returns the failures. */
-	private Map<String, String> serve(List<LocalNetwork> networks) {
-		for (LocalNetwork network : List.copyOf(this.servers.keySet())) {
-			if (!networks.contains(network)) {
-				Objects.requireNonNull(this.servers.remove(network)).close();
-			}
-		}
-		Map<String, String> failures = new HashMap<>();
-		for (LocalNetwork network : networks) {
-			try {
-				if (!this.servers.containsKey(network)) {
-					this.servers.put(network,
-							NameServer.open(new InetSocketAddress(network.gateway(), NameServer.PORT),
-									new DnsRecords(network, this.local, this.neighbours, this.signal, this.resolvers,
-											this.departures)));
-				}
-			}
-			catch (IOException ex) {
-				failures.put(network.id(),
-						"the name server cannot listen at " + network.gateway() + ":" + NameServer.PORT + " ("
-								+ ex.getMessage() + "): give the program that has this port another one");
-			}
-		}
-		return failures;
-	}
-
-	private List<NameRelay.Route> routes(KernelState kernelState) {
-		return kernelState.networks()
-			.stream()
-			.filter((network) -> this.servers.containsKey(network.local()) && !network.substitute().isEmpty())
-			.map((network) -> new NameRelay.Route(network.local().idOfDaemon(), network.local().gateway(),
-					network.substitute(), network.clients()))
-			.toList();
 	}
 
 	private Segment segment(KernelState.Network network) {

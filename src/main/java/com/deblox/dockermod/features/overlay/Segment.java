@@ -28,7 +28,7 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 	/**
 	 * A container in a network.
 	 *
-	 * @param address its IPv4 address. A stopped container has one only if it is fixed
+	 * @param address its IPv4 address. A stopped container has one only if it lasts
 	 * @param address6 its IPv6 address, or an empty string
 	 * @param names its name, and then its other names, in lower case. A stopped container
 	 * has none
@@ -36,9 +36,15 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 	 * of the other container
 	 * @param state {@code starting} or {@code unhealthy}, or {@code null} if the
 	 * container is ready. Older nodes send none
+	 * @param lasting {@code true} if it keeps its IPv4 address through restarts, or else
+	 * {@code null}. Older nodes send none
+	 * @param stoppedNames the names that a stopped container will have again, or
+	 * {@code null}. Older nodes send none
 	 */
 	record Endpoint(String address, String address6, List<String> names, Map<String, String> links,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String state) {
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String state,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean lasting,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> stoppedNames) {
 
 		private static final Set<String> NOT_READY = Set.of("starting", "unhealthy");
 
@@ -50,10 +56,7 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 		static Endpoint of(JsonNode container, JsonNode endpoint) {
 			ContainerDetails details = new ContainerDetails(container);
 			EndpointSettings settings = new EndpointSettings(endpoint);
-			String address = settings.address();
-			if (address.isEmpty()) {
-				return new Endpoint(settings.fixedAddress(), "", List.of(), Map.of(), null);
-			}
+			boolean isLasting = !settings.fixedAddress().isEmpty();
 			Set<String> names = new LinkedHashSet<>();
 			names.add(details.name());
 			settings.aliases().forEach((alias) -> names.add(Aliases.show(alias)));
@@ -67,9 +70,21 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 				}
 			}
 			String health = details.health();
-			return new Endpoint(address, endpoint.path("GlobalIPv6Address").asString(""),
+			Endpoint running = new Endpoint(isLasting ? settings.fixedAddress() : settings.address(),
+					endpoint.path("GlobalIPv6Address").asString(""),
 					names.stream().map((name) -> name.toLowerCase(Locale.ROOT)).distinct().toList(), links,
-					NOT_READY.contains(health) ? health : null);
+					NOT_READY.contains(health) ? health : null, isLasting ? true : null, null);
+			return settings.address().isEmpty() ? running.stopped() : running;
+		}
+
+		boolean lasts() {
+			return Boolean.TRUE.equals(this.lasting);
+		}
+
+		/** Returns the endpoint after its container has stopped. */
+		Endpoint stopped() {
+			return this.names.isEmpty() ? this : new Endpoint(lasts() ? this.address : "", "", List.of(), this.links,
+					null, this.lasting, this.names);
 		}
 
 	}

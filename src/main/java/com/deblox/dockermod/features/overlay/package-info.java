@@ -21,13 +21,11 @@
  * its old containers do not come back. Aliases are hidden by a suffix, because a label
  * cannot change when a container joins a network later. Containers ask the daemon's name
  * server first and ours second, because the node has no right to enter a container's
- * namespace, and the daemon restarts containers without it. The relay reads only the
- * queries that the node leaves unread, for which Docker would wait 4 s. A copy of each
- * query for the substitute would double the traffic.
+ * namespace, and the daemon restarts containers without it.
  */
 @ApplicationModule(id = "overlay",
-		allowedDependencies = { "traffic", "index", "networks", "discovery", "membership", "peer", "bytes", "client",
-				"docker", "engine", "findings", "formats", "labels", "linux", "storage" })
+		allowedDependencies = { "names", "tasks", "traffic", "index", "networks", "discovery", "membership", "peer",
+				"bytes", "client", "docker", "engine", "findings", "formats", "labels", "linux", "storage" })
 @NullMarked
 package com.deblox.dockermod.features.overlay;
 

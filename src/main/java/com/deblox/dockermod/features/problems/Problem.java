@@ -46,7 +46,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	private static final int MAX_TEXT = 1000;
 
 	static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK, Kind.CONTAINER_LOST,
-			Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED);
+			Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED, Kind.NAME_SERVER_DOWN);
 
 	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
@@ -198,14 +198,15 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 		NOT_SERVING("does not serve"), ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
 		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),
-		STATE_UNSAVED("cannot write its state"), DISK_FULL("has a nearly full disk"),
-		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
-		ADDRESS_CHANGED("has another address"), CHANGE_UNFINISHED("has a change that cannot end"),
-		INGRESS_FAILING("fails as an ingress host"), DOMAIN_UNREACHABLE("misses requests"),
-		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
-		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
-		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
-		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
+		NAME_SERVER_DOWN("has no name server for its spread networks"), STATE_UNSAVED("cannot write its state"),
+		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
+		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
+		CHANGE_UNFINISHED("has a change that cannot end"), INGRESS_FAILING("fails as an ingress host"),
+		DOMAIN_UNREACHABLE("misses requests"), CERTIFICATE_NEEDED("needs a certificate"),
+		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
+		FAILED("has failed"), UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy"),
+		BACKUP_FAILED("has a failed backup"), BACKUP_OVERDUE("has no recent backup"),
+		RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 

@@ -73,8 +73,7 @@ class OverlayPlannerTests {
 	void createWhenOnlyTheSettingAsksForItMakesAnOrdinaryNetworkWithAWarning() {
 		this.settingSpreads = true;
 		ObjectNode spec = spec("\"Driver\": \"macvlan\"");
-		assertThat(create(spec).response().readBody()).asString()
-			.contains("\"Warning\":\"This network cannot be spread");
+		assertThat(create(spec).readBody()).asString().contains("\"Warning\":\"This network cannot be spread");
 		assertThat(spec).isEqualTo(spec("\"Driver\": \"macvlan\""));
 	}
 
@@ -82,9 +81,7 @@ class OverlayPlannerTests {
 	void createWhenTheFirstHostLacksRightsMakesAnOrdinaryNetworkWithAWarning() {
 		this.hosts.put(A, host("it lacks rights", 1500));
 		ObjectNode spec = spec(SPREAD);
-		OverlayPlanner.Created created = create(spec);
-		assertThat(created.response().readBody()).asString().contains("cannot be spread, because it lacks rights");
-		assertThat(created.second()).isNull();
+		assertThat(create(spec).readBody()).asString().contains("cannot be spread, because it lacks rights");
 		assertThat(spec).isEqualTo(spec(SPREAD));
 	}
 
@@ -92,7 +89,7 @@ class OverlayPlannerTests {
 	void createAvoidsTheRoutesOfAllHostsAndFitsTheSmallestPackets() {
 		this.hosts.put(B, new OverlayHost("", "", true, 1460, List.of("10.208.3.0/24"), List.of()));
 		ObjectNode spec = spec(SPREAD + ", \"EnableIPv6\": true");
-		assertThat(create(spec).second()).isEqualTo(B);
+		create(spec);
 		assertThat(Overlay.of(spec)).isEqualTo(new Overlay("1".repeat(64), subnet("10.208.16.0/20"),
 				subnet("10.208.16.0/20"), "fd11:1111:1111::/64", 0, true, 1330));
 	}
@@ -133,7 +130,7 @@ class OverlayPlannerTests {
 		assertThat(OverlayPlanner.slicesInOrder(4, 100)).containsExactlyInAnyOrder(1, 2, 3);
 	}
 
-	private OverlayPlanner.Created create(ObjectNode spec) {
+	private EngineResponse create(ObjectNode spec) {
 		return planner().create(spec, A, RequestContext.ofNode(),
 				() -> EngineResponse.of(A, 201, Map.of(), "{\"Id\":\"1\"}".getBytes(StandardCharsets.UTF_8)));
 	}

@@ -37,16 +37,13 @@ class OverlayAddressesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "10.9.7.7 -j RETURN\n-A INPUT", "10.9.7.7\n", "300.1.1.1", "10.8.0.1", "10.9.7.0/24",
 			"10.9.7.7/32", "10.9.7.08", "10.9.7", "name", "fd00:1:0:1::7", "fd00:1::7%1", "[fd00:1::7]" })
-	void textThatIsNoAddressOfTheNetworkIsRefusedAndMakesNoRule(String text) {
+	void textThatIsNoAddressOfTheNetworkIsRefused(String text) {
 		for (String field : List.of("IPv4Address", "IPv6Address")) {
 			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> connect(field, text))
 				.withMessageContainingAll(field, "is not an address of the network shop")
 				.extracting(EngineException::errorCode)
 				.isEqualTo(ErrorCode.BAD_REQUEST);
 		}
-		assertThat(rules(HOST, "10.9.1.1", text, "10.9.8.8")).isEqualTo(rules(HOST, "10.9.1.1", "10.9.8.8"))
-			.anyMatch((rule) -> rule.contains("-s 10.9.8.8 "));
-		assertThat(rules(HOST, text)).isEqualTo(rules(HOST, ""));
 	}
 
 	@Test
@@ -69,19 +66,23 @@ class OverlayAddressesTests {
 				.forEach((index) -> changed.insert(random.nextInt(changed.length() + 1), characters.charAt(index)));
 			String text = changed.toString();
 			boolean isAddress = (text + ".").matches("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){4}");
-			assertThat(String.join("\n", rules(new KernelState.Host("b", text, ""), text, text)).contains(text))
-				.as(text)
+			assertThat(String.join("\n", rules(new KernelState.Host("b", text, ""))).contains(text)).as(text)
 				.isEqualTo(isAddress);
 		}
 	}
 
 	@Test
-	void queriesGoToThePortOfTheNodeUnlessItIsClosed() {
-		String query = "-A DOCKERMOD-PREROUTING -i " + NETWORK.bridge() + " -d 10.9.0.1 -p udp --dport 53 ";
-		String ifClosed = "-m recent --name dockermod --rdest --rcheck ";
-		assertThat(rules(HOST, "10.9.1.1")).containsSubsequence(
-				query + "-s 10.9.0.0/24 " + ifClosed + "-j DNAT --to-destination 10.9.1.1",
-				query + "-j DNAT --to-destination 10.9.0.1:5753", query + ifClosed + "-j CT --zone-orig 5753");
+	void queriesReachTheNameServerOnlyFromTheBridgeOfTheirSource() {
+		assertThat(rules(HOST)).contains("-i br-+ -d 10.9.0.1 -p udp --dport 53 -j REDIRECT --to-ports 5753",
+				"! -i br-+ -p udp --dport 5753 -j DROP",
+				"! -i " + NETWORK.bridge() + " -s 10.9.0.0/16 -p udp --dport 5753 -j DROP",
+				"! -i " + NETWORK.bridge() + " -s 10.9.0.0/16 -p tcp --dport 5753 -j DROP");
+	}
+
+	@Test
+	void hostWithoutOverlaysHasNoRules() {
+		assertThat(Firewall.chains(new KernelState("", List.of()))).isNotEmpty()
+			.allMatch((chain) -> chain.rules().isEmpty());
 	}
 
 	@Test
@@ -105,9 +106,11 @@ class OverlayAddressesTests {
 		this.attachments.changeEndpoint(endpoint, NETWORK);
 	}
 
-	private static List<String> rules(KernelState.Host host, String substitute, String... fixed) {
-		KernelState.Network network = new KernelState.Network(NETWORK, List.of(host), substitute, List.of(fixed));
-		return Firewall.script(new KernelState("192.0.2.1", List.of(network)), true, "");
+	private static List<String> rules(KernelState.Host host) {
+		return Firewall.chains(new KernelState("192.0.2.1", List.of(new KernelState.Network(NETWORK, List.of(host)))))
+			.stream()
+			.flatMap((chain) -> chain.rules().stream())
+			.toList();
 	}
 
 }

@@ -33,9 +33,6 @@ import static org.awaitility.Awaitility.await;
  */
 class OverlayFailureLabTests extends LabTests {
 
-	/** Prints the gateways whose queries go to a substitute. */
-	private static final String CLOSED = "cat /proc/net/xt_recent/dockermod";
-
 	@BeforeEach
 	void spanHosts() {
 		OverlayLab.clear();
@@ -55,18 +52,18 @@ class OverlayFailureLabTests extends LabTests {
 	void packetsAndNamesGoOnWithoutTheNodeAndTheSettingSpreadsProjects(@TempDir Path folder) throws IOException {
 		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3);
 		awaitPage("node2", "on-node2", "on-node3", "on-node3");
-		awaitRelay();
-		// the relay passes on the queries that wait in the open socket
 		breaks("hang", "node2");
 		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3);
 		breaks("kill", "node2");
-		await(30).until(() -> onHost("node2", "ss -Hulpn sport 5753").isBlank());
 		await(30).until(() -> node1.stateOf("node2").equals("lost"));
 		// longer than a silent host keeps its names
 		String questions = "for i in $(seq 24); do [ $(nslookup -type=a web | grep -c '^Address: 10') = 3 ] && "
 				+ "wget -qO- http://on-node3 && sleep 0.5 || exit 1; done";
 		done(in("node2", "on-node2", questions));
 		assertThat(resolve("node1", "on-node1", "web")).hasSize(3);
+		// only a neighbour knows of this container
+		serve("late", "node3", "--network net");
+		awaitPage("node2", "on-node2", "late", "late");
 		lab.run("start", "node2", "--dockermod.placement.new-projects=spread");
 		awaitWhole();
 		Files.writeString(folder.resolve("compose.yaml"),
@@ -74,27 +71,9 @@ class OverlayFailureLabTests extends LabTests {
 		done(lab.compose("node2", folder, "-p", "unlabelled", "up", "-d"));
 		assertThat(docker("inspect -f {{.Node.Name}} unlabelled-app-1 unlabelled-app-2 unlabelled-app-3").lines())
 			.containsExactlyInAnyOrderElementsOf(Lab.NODES);
-		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3 && onHost("node2", CLOSED).isEmpty());
+		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3);
 		lab.run("stop", "node2");
 		awaitPage("node2", "on-node2", "on-node1", "on-node1");
-	}
-
-	@Test
-	@Tag("release-outages")
-	void namesGoOnWithoutTheNodeAndItsRelay() {
-		ProcessHandle node = awaitRelay();
-		// a query from a port that the kernel remembers would miss the substitute
-		done(in("node2", "on-node2", "for i in $(seq 500); do nslookup -type=a web >/dev/null || exit 1; done"));
-		// a node that runs would start another relay
-		breaks("hang", "node2");
-		node.children().forEach(ProcessHandle::destroyForcibly);
-		breaks("kill", "node2");
-		await(30).until(() -> onHost("node2", "ss -Hulpn sport 5753").isBlank());
-		assertThat(onHost("node2", CLOSED)).isEmpty();
-		// the kernel needs one query to find the port closed
-		done(in("node2", "on-node2",
-				"nslookup -type=a web; for i in $(seq 300); do nslookup -type=a web >/dev/null || exit 1; done"));
-		assertThat(resolve("node2", "on-node2", "web")).hasSize(3);
 	}
 
 	@Test
@@ -186,13 +165,6 @@ class OverlayFailureLabTests extends LabTests {
 		onHost("node2", "iptables -t mangle -F; ip link delete $(grep -Eo 'dmv[0-9a-f]+' /proc/net/dev)");
 		awaitPage("node1", "on-node1", "on-node2", "on-node2");
 		assertThat(onHost("node2", "iptables -t mangle -S PREROUTING")).containsOnlyOnce("DOCKERMOD");
-	}
-
-	/** Returns the node of node2, once it has started its relay. */
-	private static ProcessHandle awaitRelay() {
-		ProcessHandle node = ProcessHandle.of(lab.nodePid("node2")).orElseThrow();
-		await(30).until(() -> node.children().anyMatch((child) -> child.info().command().orElse("").contains("perl")));
-		return node;
 	}
 
 	private static String findings() {

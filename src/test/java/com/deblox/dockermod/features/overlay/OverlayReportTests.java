@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 
 import com.deblox.dockermod.QuickRun;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.Subnet;
+import com.deblox.dockermod.features.names.NameTable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +109,7 @@ class OverlayReportTests {
 			if (this.random.nextInt(4) > 0) {
 				segments.add(new Segment(Integer.toString(network), "10.0.0.1", List.of(),
 						List.of(new Segment.Endpoint("10.0.0." + this.random.nextInt(2), "", List.of("a\n\"ä"),
-								Map.of("link", "name"), this.random.nextBoolean() ? "starting" : null))));
+								Map.of("link", "name"), this.random.nextBoolean() ? "starting" : null, null, null))));
 			}
 		}
 		return OverlayReport.of("key" + this.random.nextInt(2), segments);
@@ -119,14 +121,16 @@ class OverlayReportTests {
 		try (Neighbours neighbours = load(STORED)) {
 			Neighbour neighbour = neighbours.of(NETWORK).getFirst();
 			await().until(() -> neighbour.state() == Neighbour.State.SILENT);
-			DnsRecords names = new DnsRecords(NETWORK, mock(), neighbours, new ChangeSignal(), mock(), mock());
-			DnsQuestion question = new DnsQuestion("db.shop", DnsQuestion.A, new byte[0]);
-			assertThat(names.find(question, "10.208.0.2")).isNull();
+			NameTables tables = new NameTables(mock(), neighbours, this.directory, mock(), mock());
+			KernelState state = new KernelState("", List.of(new KernelState.Network(NETWORK, List.of())));
+			assertThat(tables.build(state, Set.of(), Set.of()).networks().getFirst().entries())
+				.extracting(NameTable.Entry::state)
+				.containsExactly(NameTable.State.SILENT);
 			this.kernelAnswers = true;
 			await().until(neighbour::isAlive);
-			assertThat(names.find(question, "10.208.0.2"))
-				.containsExactly(new byte[] { 10, (byte) 208, 15, (byte) 194 });
-			assertThat(names.find(question, "172.17.0.2")).as("a container of another network").isNull();
+			assertThat(tables.build(state, Set.of(), Set.of()).networks().getFirst().entries())
+				.extracting((entry) -> entry.address() + " " + entry.state())
+				.containsExactly("10.208.15.194 READY");
 		}
 	}
 

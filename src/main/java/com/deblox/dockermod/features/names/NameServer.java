@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.overlay;
+package com.deblox.dockermod.features.names;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -9,42 +9,36 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Answers DNS queries at the gateway of one overlay, over UDP and TCP. Docker's own
- * server in each container asks it for the names that it does not know. This server
- * refuses all names except those of containers, and Docker then asks the container's next
- * server. It forwards a query itself only if the container cannot reach the host's
- * servers.
+ * Receives DNS queries over UDP and TCP. Docker's own server in each container sends it
+ * those for the names that it does not know.
  */
-final class NameServer implements AutoCloseable {
+public final class NameServer implements AutoCloseable {
 
 	/**
-	 * The port that Docker and other nodes ask. The node does not bind it, so other
+	 * The port that Docker and other hosts ask. This server does not bind it, so other
 	 * programs can.
 	 */
-	static final int DNS_PORT = 53;
+	public static final int DNS_PORT = 53;
 
-	/** The port of the sockets, to which the {@link Firewall} brings the queries. */
-	static final int PORT = 5753;
-
-	private static final Logger logger = LoggerFactory.getLogger(NameServer.class);
+	/** The port of the sockets, to which the firewall brings the queries. */
+	public static final int PORT = 5753;
 
 	/**
 	 * The most queries at a time; an eighth of it is the most TCP connections. Further
 	 * ones are dropped.
 	 */
-	private static final int MOST = 256;
+	static final int MOST = 256;
 
 	private static final int IDLE_MILLIS = 2000;
 
@@ -58,28 +52,28 @@ final class NameServer implements AutoCloseable {
 
 	private final Semaphore connections = new Semaphore(MOST / 8);
 
-	/**
-	 * Limits the forwarded queries, so that a slow server of the host cannot block the
-	 * lookups of containers' names.
-	 */
-	private final Semaphore forwards = new Semaphore(MOST / 2);
-
 	private NameServer(DatagramSocket udp, ServerSocket tcp, Zone zone) {
 		this.udp = udp;
 		this.tcp = tcp;
 		this.zone = zone;
 	}
 
-	static NameServer open(InetSocketAddress address, Zone zone) throws IOException {
-		// open an IPv4 socket, because the relay finds no others
-		DatagramSocket udp = DatagramChannel.open(StandardProtocolFamily.INET).socket();
-		NameServer server = new NameServer(udp, new ServerSocket(), zone);
+	/**
+	 * Opens a server. A process of the same user can share its port, and so take over
+	 * without a gap.
+	 * @param inherited a UDP socket that is bound already, or {@code null}
+	 */
+	static NameServer open(InetSocketAddress address, @Nullable DatagramChannel inherited, Zone zone)
+			throws IOException {
+		// the firewall has no rules for IPv6
+		DatagramChannel udp = (inherited != null) ? inherited : DatagramChannel.open(StandardProtocolFamily.INET);
+		NameServer server = new NameServer(udp.socket(), ServerSocketChannel.open(StandardProtocolFamily.INET).socket(),
+				zone);
 		try {
-			server.tcp.setReuseAddress(true);
-			server.tcp.bind(address);
-			// the relay of an earlier node can still have the port
-			server.udp.setReuseAddress(true);
-			server.udp.bind(server.tcp.getLocalSocketAddress());
+			server.tcp.setOption(StandardSocketOptions.SO_REUSEPORT, true).bind(address);
+			if (inherited == null) {
+				udp.setOption(StandardSocketOptions.SO_REUSEPORT, true).bind(address);
+			}
 		}
 		catch (IOException ex) {
 			server.close();
@@ -92,11 +86,6 @@ final class NameServer implements AutoCloseable {
 
 	int port() {
 		return this.tcp.getLocalPort();
-	}
-
-	/** Shows the {@link Firewall} that this server is open, with a datagram to itself. */
-	void announce() {
-		attempt(() -> this.udp.send(new DatagramPacket(new byte[1], 1, this.udp.getLocalSocketAddress())));
 	}
 
 	private void repeat(Step step) {
@@ -115,7 +104,6 @@ final class NameServer implements AutoCloseable {
 			return true;
 		}
 		catch (IOException ex) {
-			logger.trace("A DNS question got no answer: {}", ex.toString());
 			return false;
 		}
 	}
@@ -169,20 +157,7 @@ final class NameServer implements AutoCloseable {
 		if (question == null) {
 			throw new IOException("it is no question");
 		}
-		List<byte[]> records = this.zone.find(question, client.getHostAddress());
-		if (records != null) {
-			return question.answer(records, isTcp ? DnsQuestion.LONGEST_MESSAGE : DnsQuestion.LONGEST_DATAGRAM);
-		}
-		if (!this.forwards.tryAcquire()) {
-			return question.refuse();
-		}
-		try {
-			byte[] answer = DnsForwarder.forward(message, this.zone.forwarders(client.getHostAddress()), isTcp);
-			return (answer != null) ? answer : question.refuse();
-		}
-		finally {
-			this.forwards.release();
-		}
+		return this.zone.answer(question, message, client, isTcp);
 	}
 
 	@Override
@@ -195,13 +170,10 @@ final class NameServer implements AutoCloseable {
 	interface Zone {
 
 		/**
-		 * Finds the data of the records for a question.
-		 * @return the records, or {@code null} if this client has no such name
+		 * Answers a question.
+		 * @param query its whole message, with the options of EDNS
 		 */
-		@Nullable List<byte[]> find(DnsQuestion question, String client);
-
-		/** Returns the servers that get a client's questions for all other names. */
-		List<InetSocketAddress> forwarders(String client);
+		byte[] answer(DnsQuestion question, byte[] query, InetAddress client, boolean isTcp);
 
 	}
 

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.overlay;
+package com.deblox.dockermod.features.names;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ class DnsFuzzTarget extends FuzzTarget {
 		assertThat(question.name()).hasSizeLessThanOrEqualTo(253).hasSize(Math.max(0, end - HEADER - 6));
 		byte[] encoded = DnsQuestion.encode(question.name());
 		assertThat(encoded == null || encoded.length == end - HEADER - 4).isTrue();
-		for (byte[] answer : List.of(question.refuse(), question.answer(RECORDS, DnsQuestion.LONGEST_DATAGRAM))) {
+		for (byte[] answer : List.of(question.refuse(), question.fail(), question.answer(RECORDS, false))) {
 			int records = ByteBuffer.wrap(answer).getShort(6);
 			assertThat(answer).hasSizeLessThanOrEqualTo(DnsQuestion.LONGEST_DATAGRAM)
 				.hasSize(end + 16 * records)

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.overlay;
+package com.deblox.dockermod.features.names;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ record DnsQuestion(String name, int type, byte[] message) {
 
 	static final int PTR = 12;
 
+	static final int MX = 15;
+
 	static final int AAAA = 28;
 
 	/** The longest answer over UDP. A client asks for the rest over TCP. */
@@ -34,7 +37,7 @@ record DnsQuestion(String name, int type, byte[] message) {
 	/** The longest datagram that clients and other servers agree on in practice. */
 	static final int LONGEST_EDNS = 4096;
 
-	static final int LONGEST_MESSAGE = 65_535;
+	private static final int LONGEST_MESSAGE = 65_535;
 
 	private static final int HEADER = 12;
 
@@ -49,6 +52,8 @@ record DnsQuestion(String name, int type, byte[] message) {
 
 	/** The flags of an authoritative answer from a server that offers recursion. */
 	private static final int ANSWER = 0x8480;
+
+	private static final int AUTHORITATIVE = 0x0400;
 
 	private static final int TRUNCATED = 0x0200;
 
@@ -102,15 +107,35 @@ record DnsQuestion(String name, int type, byte[] message) {
 		return (bytes.size() <= LONGEST_NAME) ? bytes.toByteArray() : null;
 	}
 
-	/** Whether a message answers a query so that Docker would ask no further server. */
-	static boolean isFinalAnswer(byte[] message, byte[] query) {
-		if (message.length < HEADER || !Arrays.equals(message, 0, Short.BYTES, query, 0, Short.BYTES)) {
-			return false;
-		}
-		short flags = ByteBuffer.wrap(message).getShort(2);
-		int code = flags & RESPONSE_CODE;
-		// the highest bit is set in an answer
-		return flags < 0 && code != SERVER_FAILURE && code != REFUSED;
+	/** Writes a query for the IPv4 addresses of a valid name. */
+	static byte[] write(String name) {
+		byte[] encoded = Objects.requireNonNull(encode(name));
+		ByteBuffer query = ByteBuffer.allocate(HEADER + encoded.length + 2 * Short.BYTES).putShort(4, (short) 1);
+		return query.position(HEADER).put(encoded).putShort((short) A).putShort(INTERNET).array();
+	}
+
+	/** Whether a message answers a query, and not with a failure of its server. */
+	static boolean isAnswer(byte[] message, byte[] query) {
+		// the highest bit of the flags is set in an answer
+		return message.length >= HEADER && Arrays.equals(message, 0, Short.BYTES, query, 0, Short.BYTES)
+				&& flags(message) < 0 && (flags(message) & RESPONSE_CODE) != SERVER_FAILURE;
+	}
+
+	static boolean isRefusal(byte[] answer) {
+		return (flags(answer) & RESPONSE_CODE) == REFUSED;
+	}
+
+	/** Whether the server has the name itself. */
+	static boolean isAuthoritative(byte[] answer) {
+		return (flags(answer) & (AUTHORITATIVE | RESPONSE_CODE)) == AUTHORITATIVE;
+	}
+
+	static boolean hasRecords(byte[] answer) {
+		return ByteBuffer.wrap(answer).getShort(6) != 0;
+	}
+
+	private static short flags(byte[] message) {
+		return ByteBuffer.wrap(message).getShort(2);
 	}
 
 	/** Returns a message as it travels over TCP. */
@@ -123,12 +148,17 @@ record DnsQuestion(String name, int type, byte[] message) {
 		return write(REFUSED, List.of(), 0);
 	}
 
+	/** Returns a failure, by which a neighbour knows that this server cannot tell. */
+	byte[] fail() {
+		return write(SERVER_FAILURE, List.of(), 0);
+	}
+
 	/**
 	 * Returns an answer that nobody may cache.
 	 * @param records the data of the records, which all have the type of the question
-	 * @param longest the most bytes
 	 */
-	byte[] answer(List<byte[]> records, int longest) {
+	byte[] answer(List<byte[]> records, boolean isTcp) {
+		int longest = isTcp ? LONGEST_MESSAGE : LONGEST_DATAGRAM;
 		int count = 0;
 		int length = 0;
 		while (count < records.size()

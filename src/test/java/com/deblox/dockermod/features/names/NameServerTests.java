@@ -1,12 +1,12 @@
-package com.deblox.dockermod.features.overlay;
+package com.deblox.dockermod.features.names;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import javax.naming.NamingException;
@@ -26,15 +26,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class NameServerTests {
 
-	private final NameServer server = open(new Names(NameServerTests::find, List.of()));
+	private final NameServer server = open();
 
 	/** The port that is free for TCP can be in use for UDP. */
-	private static NameServer open(Names names) {
+	private static NameServer open() {
 		return Awaitility.await()
 			.pollDelay(Duration.ZERO)
 			.ignoreExceptions()
 			.until(() -> NameServer.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
-					names), Objects::nonNull);
+					null, NameServerTests::answer), Objects::nonNull);
+	}
+
+	private static byte[] answer(DnsQuestion question, byte[] query, InetAddress client, boolean isTcp) {
+		List<byte[]> records = find(question);
+		return (records != null) ? question.answer(records, isTcp) : question.refuse();
 	}
 
 	private static @Nullable List<byte[]> find(DnsQuestion question) {
@@ -68,18 +73,13 @@ class NameServerTests {
 	}
 
 	@Test
-	void otherNamesGoToTheFirstForwarderThatDoesNotRefuse() throws NamingException {
-		try (NameServer refusing = open(new Names((question) -> null, List.of()));
-				NameServer forwarding = open(
-						new Names((question) -> null, List.of(addressOf(refusing), addressOf(this.server))))) {
-			assertThat(ask(forwarding, "web", "A")).containsExactly("10.0.0.1");
-			assertThat(ask(forwarding, "many", "A")).as("over TCP").hasSize(200);
-			assertThatThrownBy(() -> ask(forwarding, "example.org", "A")).hasMessageContaining("response code 5");
+	void secondServerOnThePortTakesOver() throws IOException {
+		try (NameServer next = NameServer.open(
+				new InetSocketAddress(InetAddress.getLoopbackAddress(), this.server.port()), null,
+				NameServerTests::answer)) {
+			this.server.close();
+			Awaitility.await().ignoreExceptions().until(() -> ask(next, "web", "A").equals(List.of("10.0.0.1")));
 		}
-	}
-
-	private static InetSocketAddress addressOf(NameServer server) {
-		return new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
 	}
 
 	private List<String> ask(String name, String type) throws NamingException {
@@ -101,22 +101,6 @@ class NameServerTests {
 		finally {
 			client.close();
 		}
-	}
-
-	/** The same names for all clients. */
-	private record Names(Function<DnsQuestion, @Nullable List<byte[]>> records,
-			List<InetSocketAddress> servers) implements NameServer.Zone {
-
-		@Override
-		public @Nullable List<byte[]> find(DnsQuestion question, String client) {
-			return this.records.apply(question);
-		}
-
-		@Override
-		public List<InetSocketAddress> forwarders(String client) {
-			return this.servers;
-		}
-
 	}
 
 }

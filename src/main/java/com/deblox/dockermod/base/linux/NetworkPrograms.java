@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.overlay;
+package com.deblox.dockermod.base.linux;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.linux.ProgramRun;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the programs that change the network of this host.
  */
-final class NetworkPrograms {
+public final class NetworkPrograms {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -25,7 +24,7 @@ final class NetworkPrograms {
 	 * Finds a program, or returns {@code null}. The {@code PATH} of a user often lacks
 	 * the sbin folders.
 	 */
-	static @Nullable Path find(String program) {
+	public static @Nullable Path find(String program) {
 		return Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin:/usr/bin:/bin").split(":", -1))
 			.filter((folder) -> folder.startsWith("/"))
 			.map((folder) -> Path.of(folder, program))
@@ -40,7 +39,7 @@ final class NetworkPrograms {
 	 * @return its output
 	 * @throws IOException if it fails, with its message
 	 */
-	static String run(List<String> input, String program, String... arguments) throws IOException {
+	public static String run(List<String> input, String program, String... arguments) throws IOException {
 		Path path = find(program);
 		if (path == null) {
 			throw new IOException("this host lacks the program " + program);

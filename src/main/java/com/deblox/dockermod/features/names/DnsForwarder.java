@@ -1,51 +1,35 @@
-package com.deblox.dockermod.features.overlay;
+package com.deblox.dockermod.features.names;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Passes a query on to the name servers of the host, as the daemon does for the
- * containers of other networks. It reads only the header of an answer.
+ * Passes a query on to another name server. It reads only the header of the answer.
  */
 final class DnsForwarder {
-
-	private static final Logger logger = LoggerFactory.getLogger(DnsForwarder.class);
-
-	/** The time for all servers. Docker waits 4 s for this node. */
-	private static final Duration TIME = Duration.ofMillis(3600);
 
 	private DnsForwarder() {
 	}
 
-	/**
-	 * Asks one server after the other.
-	 * @return the first answer that is no failure, or {@code null}
-	 */
-	static byte @Nullable [] forward(byte[] query, List<InetSocketAddress> servers, boolean isTcp) {
-		for (InetSocketAddress server : servers) {
-			int millis = (int) TIME.dividedBy(servers.size()).toMillis();
-			try {
-				byte[] answer = isTcp ? overTcp(query, server, millis) : overUdp(query, server, millis);
-				if (DnsQuestion.isFinalAnswer(answer, query)) {
-					return answer;
-				}
-			}
-			catch (IOException ex) {
-				logger.trace("The name server {} gave no answer: {}", server, ex.toString());
-			}
+	/** Returns the answer, or {@code null} if the server is silent, or has failed. */
+	static byte @Nullable [] forward(byte[] query, InetSocketAddress server, Duration time, boolean isTcp) {
+		try {
+			int millis = (int) time.toMillis();
+			byte[] answer = isTcp ? overTcp(query, server, millis) : overUdp(query, server, millis);
+			return DnsQuestion.isAnswer(answer, query) ? answer : null;
 		}
-		return null;
+		catch (IOException | UncheckedIOException ex) {
+			return null;
+		}
 	}
 
 	private static byte[] overUdp(byte[] query, InetSocketAddress server, int millis) throws IOException {

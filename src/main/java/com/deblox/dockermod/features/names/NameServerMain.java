@@ -1,0 +1,80 @@
+package com.deblox.dockermod.features.names;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+
+import com.deblox.dockermod.base.linux.FirewallChain;
+
+/**
+ * The process of the name server. Its arguments are its folder and a {@link Mode}. It
+ * takes its UDP socket from systemd if it gets one, so that no query is lost while it
+ * restarts. Without a node, it also keeps the firewall rules that bring it the queries.
+ */
+public final class NameServerMain {
+
+	/** How often the process applies the rules, and looks whether it is still needed. */
+	private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+	private NameServerMain() {
+	}
+
+	public static void main(String[] args) throws InterruptedException {
+		StoredNames names = new StoredNames(Path.of(args[0]));
+		Mode mode = Mode.valueOf(args[1]);
+		if (mode == Mode.FIREWALL) {
+			applyRules(names.read().firewall());
+			return;
+		}
+		NameZone zone = new NameZone(names::read, NameTable::readDevices, NameServer.DNS_PORT, InstantSource.system());
+		try (NameServer _ = NameServer.open(new InetSocketAddress("0.0.0.0", NameServer.PORT),
+				(System.inheritedChannel() instanceof DatagramChannel inherited) ? inherited : null, zone)) {
+			// a node waits for this line before it ends an older process
+			System.out.println("The name server listens at the port " + NameServer.PORT);
+			do {
+				if (!zone.hasNode()) {
+					applyRules(names.read().firewall());
+				}
+				Thread.sleep(INTERVAL);
+			}
+			while (mode == Mode.ALWAYS || names.exists());
+		}
+		catch (IOException ex) {
+			System.err.println("The name server cannot listen at the port " + NameServer.PORT + " (" + ex.getMessage()
+					+ "): give the program that has this port another one");
+			// each new start would fail, too
+			Thread.sleep(INTERVAL);
+			System.exit(1);
+		}
+	}
+
+	private static void applyRules(List<FirewallChain> chains) {
+		try {
+			if (!chains.isEmpty()) {
+				FirewallChain.apply(chains);
+			}
+		}
+		catch (IOException ex) {
+			System.err.println("Containers may not reach the name server, because " + ex.getMessage());
+		}
+	}
+
+	/** What the process does. Units and compose files name these. */
+	enum Mode {
+
+		/** It applies the firewall rules, and exits. */
+		FIREWALL,
+
+		/** It answers until the host has no spread network. */
+		WHILE_NEEDED,
+
+		/** It answers until it is stopped. */
+		ALWAYS
+
+	}
+
+}
