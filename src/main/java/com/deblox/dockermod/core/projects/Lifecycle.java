@@ -74,8 +74,7 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) 
 	public static void run(String title, List<JsonNode> hooks, String id, EngineClient client) {
 		for (JsonNode hook : hooks) {
 			ContainerDetails container = client.inspect(id);
-			EngineClient owner = (container.owner().isEmpty() || !client.context().caller().isAdmin()) ? client
-					: client.as(new RequestContext(Caller.ofOwner(container.owner()), client.context().id()));
+			EngineClient owner = asOwner(client, container);
 			String exec = owner.createExec(id, hook);
 			owner.post(DockerPath.of("exec", exec, "start"), JsonNodeFactory.instance.objectNode().put("Detach", true));
 			int code = await(() -> new ExecDetails(owner.get(DockerPath.of("exec", exec, "json"))),
@@ -86,6 +85,12 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) 
 						title + " " + hook.path("Cmd").path(0).asString("") + " ended with exit code " + code);
 			}
 		}
+	}
+
+	/** Returns a client with no more rights than the owner of a container has. */
+	public static EngineClient asOwner(EngineClient client, ContainerDetails container) {
+		return (container.owner().isEmpty() || !client.context().caller().isAdmin()) ? client
+				: client.as(new RequestContext(Caller.ofOwner(container.owner()), client.context().id()));
 	}
 
 	/**

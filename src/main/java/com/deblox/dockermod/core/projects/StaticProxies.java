@@ -1,15 +1,18 @@
 package com.deblox.dockermod.core.projects;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -19,7 +22,6 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -54,12 +56,18 @@ public final class StaticProxies {
 			.path("Processes")
 			.valueStream()
 			.map((row) -> row.path(row.size() - 1).asString(""))
-			.filter(MASTER.asMatchPredicate().or(OTHERS.asMatchPredicate()))
 			.toList());
 	}
 
 	public Kind kindOf(ContainerView container) {
-		List<String> found = processesOf(container);
+		return kindOf(processesOf(container));
+	}
+
+	/** Tells the kind by the commands of all processes in a container. */
+	public static Kind kindOf(Collection<String> processes) {
+		List<String> found = processes.stream()
+			.filter(MASTER.asMatchPredicate().or(OTHERS.asMatchPredicate()))
+			.toList();
 		return found.isEmpty() ? Kind.UNKNOWN
 				: found.stream().allMatch(MASTER.asMatchPredicate()) ? Kind.RELOADED : Kind.STATIC;
 	}
@@ -83,18 +91,30 @@ public final class StaticProxies {
 		return faults;
 	}
 
-	/** The command needs the options of the master, which tell where its pid is. */
+	/** Returns the exec that reloads a process, if that is the master of nginx. */
 	public static Optional<JsonNode> reloadOf(String process) {
-		return Optional.of(MASTER.matcher(process)).filter(Matcher::matches).map((master) -> {
+		return commandOf(process, "-s", "reload").map((command) -> {
 			ObjectNode exec = JsonNodeFactory.instance.objectNode();
-			ArrayNode words = exec.putArray("Cmd").add(master.group(1)).add("-s").add("reload");
-			OPTION.matcher(master.group(2))
-				.results()
-				.flatMap((option) -> IntStream.rangeClosed(1, option.groupCount()).mapToObj(option::group))
-				.filter(Objects::nonNull)
-				.forEach(words::add);
+			command.forEach(exec.putArray("Cmd")::add);
 			return exec;
 		});
+	}
+
+	/**
+	 * Returns a command for the same nginx as a master process. It needs the options of
+	 * the master, which tell where its configuration and its pid are.
+	 */
+	public static Optional<List<String>> commandOf(String process, String... arguments) {
+		return Optional.of(MASTER.matcher(process))
+			.filter(Matcher::matches)
+			.map((master) -> Stream
+				.of(Stream.of(master.group(1)), Stream.of(arguments),
+						OPTION.matcher(master.group(2))
+							.results()
+							.flatMap((option) -> IntStream.rangeClosed(1, option.groupCount()).mapToObj(option::group)))
+				.flatMap(Function.identity())
+				.filter(Objects::nonNull)
+				.toList());
 	}
 
 	/**

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.names.NameTable.Entry;
@@ -79,7 +79,7 @@ public record DnsRecords(List<Network> networks, List<Entry> own, Map<String, St
 
 	/** Returns each name that resolves, with its IPv4 and IPv6 addresses. */
 	public Map<String, Set<String>> addresses() {
-		Map<String, Set<String>> addresses = new TreeMap<>();
+		Map<String, Set<String>> addresses = new HashMap<>();
 		for (Network network : this.networks) {
 			Map<String, List<Entry>> holders = new HashMap<>();
 			network.entries()
@@ -89,11 +89,12 @@ public record DnsRecords(List<Network> networks, List<Entry> own, Map<String, St
 			holders.forEach((name, entries) -> {
 				List<Entry> chosen = choose(entries);
 				if (chosen != null) {
-					addresses.putIfAbsent(name,
-							new TreeSet<>(chosen.stream()
-								.flatMap((entry) -> Stream.of(entry.address(), entry.address6()))
-								.filter((address) -> !address.isEmpty())
-								.toList()));
+					Set<String> found = chosen.stream()
+						.flatMap((entry) -> Stream.of(entry.address(), entry.address6()))
+						.filter((address) -> !address.isEmpty())
+						.collect(Collectors.toSet());
+					addresses.putIfAbsent(name, found);
+					addresses.putIfAbsent(name + "." + network.name().toLowerCase(Locale.ROOT), found);
 				}
 			});
 		}

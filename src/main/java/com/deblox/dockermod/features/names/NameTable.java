@@ -44,11 +44,20 @@ public record NameTable(List<Network> networks, List<String> forwarders, Set<Str
 		}
 	}
 
+	/** Returns the ids of this host's containers that run, or may run. */
+	public Set<String> runningContainers() {
+		return this.networks.stream()
+			.flatMap((network) -> network.entries().stream())
+			.filter((entry) -> entry.isLocal() && entry.state().runs())
+			.map(Entry::holder)
+			.collect(Collectors.toSet());
+	}
+
 	/**
 	 * Returns what is still true while no node keeps the table up to date.
 	 * @param present the network devices that the host has now
 	 */
-	NameTable withoutNode(Set<String> present) {
+	public NameTable withoutNode(Set<String> present) {
 		boolean hasStarted = !this.devices.containsAll(present);
 		boolean hasRestarted = hasStarted && !present.containsAll(this.devices);
 		return new NameTable(this.networks.stream()

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.base.storage.StateFiles;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the table of the name server up to date, and watches its process. The table stays
  * when the node stops. Thread-safe.
  */
-final class NamePublisher implements Departures.Listener, AutoCloseable {
+final class NamePublisher implements SpreadNames, Departures.Listener, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(NamePublisher.class);
 
@@ -52,6 +54,12 @@ final class NamePublisher implements Departures.Listener, AutoCloseable {
 
 	private final Set<String> reloading = ConcurrentHashMap.newKeySet();
 
+	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+	private final NameTable withoutNode;
+
+	private volatile boolean isKnown;
+
 	private volatile @Nullable KernelState kernelState;
 
 	private volatile NameTable table = NameTable.NONE;
@@ -74,6 +82,16 @@ final class NamePublisher implements Departures.Listener, AutoCloseable {
 		}
 		this.file = folder.resolve(NameServerProcess.TABLE);
 		this.process = new NameServerProcess(Objects.requireNonNull(folder.path()).toAbsolutePath());
+		this.withoutNode = read(this.file).withoutNode(NameTable.readDevices());
+	}
+
+	private static NameTable read(DurableFile file) {
+		try {
+			return NameTableFormat.read(file.read());
+		}
+		catch (IOException ex) {
+			return NameTable.NONE;
+		}
 	}
 
 	void start() {
@@ -110,6 +128,8 @@ final class NamePublisher implements Departures.Listener, AutoCloseable {
 		if (!this.isWritten || !now.equals(this.table)) {
 			this.table = now;
 			write(false);
+			this.isKnown = true;
+			this.listeners.forEach(Runnable::run);
 		}
 		return now;
 	}
@@ -194,6 +214,34 @@ final class NamePublisher implements Departures.Listener, AutoCloseable {
 
 	private Path path() {
 		return Objects.requireNonNull(this.file.path());
+	}
+
+	@Override
+	public @Nullable NameTable table() {
+		return this.isKnown ? this.table : null;
+	}
+
+	@Override
+	public NameTable tableWithoutNode() {
+		return this.withoutNode;
+	}
+
+	@Override
+	public void addListener(Runnable listener) {
+		this.listeners.add(listener);
+	}
+
+	@Override
+	public <T> T whileReloading(String container, Supplier<T> work) {
+		this.reloading.add(container);
+		try {
+			publish();
+			return work.get();
+		}
+		finally {
+			this.reloading.remove(container);
+			publish();
+		}
 	}
 
 	@Override

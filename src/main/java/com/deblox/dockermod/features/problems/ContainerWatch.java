@@ -1,12 +1,14 @@
 package com.deblox.dockermod.features.problems;
 
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * only after a change that looks wrong. One thread calls {@link #run()}, and any thread
  * the rest.
  */
-final class ContainerWatch implements EventListener, Runnable {
+final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 
 	/** The limit is for each owner, so that nobody hides the problems of others. */
 	static final int MOST = 500;
@@ -58,6 +60,9 @@ final class ContainerWatch implements EventListener, Runnable {
 	/** The problems by container. */
 	private final Map<String, Problem> own = new ConcurrentHashMap<>();
 
+	/** The problems that other features have found. */
+	private final Map<Problem.Kind, List<Problem>> reported = new ConcurrentHashMap<>();
+
 	/** The new containers that need no check, until the time of their first one. */
 	private final Set<String> unstarted = ConcurrentHashMap.newKeySet();
 
@@ -71,7 +76,14 @@ final class ContainerWatch implements EventListener, Runnable {
 		this.shared = shared;
 		this.clock = clock;
 		// the other nodes kept them while this node restarted
-		shared.values().stream().filter(this::isOwn).forEach((problem) -> this.own.put(problem.containerId(), problem));
+		shared.values().stream().filter(this::isOwn).forEach((problem) -> {
+			if (problem.kind() == Problem.Kind.STALE_PROXY) {
+				this.reported.computeIfAbsent(problem.kind(), (kind) -> new ArrayList<>()).add(problem);
+			}
+			else {
+				this.own.put(problem.containerId(), problem);
+			}
+		});
 		this.own.keySet().forEach(this::lookSoon);
 		containers.addListener(this::changed);
 	}
@@ -133,6 +145,13 @@ final class ContainerWatch implements EventListener, Runnable {
 
 	private void lookAt(String id, long time) {
 		this.due.merge(id, time, Math::min);
+	}
+
+	@Override
+	public void report(Problem.Kind kind, List<Problem> problems) {
+		if (!problems.equals(Objects.requireNonNullElse(this.reported.put(kind, problems), List.of()))) {
+			shareAgain();
+		}
 	}
 
 	void shareAgain() {
@@ -229,7 +248,9 @@ final class ContainerWatch implements EventListener, Runnable {
 
 	private void share() {
 		if (!this.isShared.getAndSet(true)) {
-			this.shared.replace(Problems.byKey(this.own.values()), this.shared.ownKeys());
+			this.shared.replace(Problems
+				.byKey(Stream.concat(this.own.values().stream(), this.reported.values().stream().flatMap(List::stream))
+					.toList()), this.shared.ownKeys());
 		}
 	}
 

@@ -110,7 +110,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	/**
 	 * Names the container, node or disk. Each has at most one problem, beside a failed
-	 * update and the notices of a host.
+	 * update, old addresses, and the notices of a host.
 	 */
 	String key() {
 		return this.node + "/" + switch (this.kind) {
@@ -125,6 +125,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
+			case STALE_PROXY -> "proxy/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
 		};
@@ -150,8 +151,9 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	/** A restart loop can keep the reason of the failed start before it. */
 	private boolean mayQuoteDaemon() {
-		return this.kind == Kind.CHANGE_UNFINISHED || (isOfContainer() && this.kind != Kind.UNHEALTHY
-				&& this.kind != Kind.UPDATE_FAILED && !ProblemClassifier.isExit(this.reason));
+		return this.kind == Kind.CHANGE_UNFINISHED
+				|| (isOfContainer() && this.kind != Kind.UNHEALTHY && this.kind != Kind.UPDATE_FAILED
+						&& this.kind != Kind.STALE_PROXY && !ProblemClassifier.isExit(this.reason));
 	}
 
 	/**
@@ -202,11 +204,11 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
 		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
 		CHANGE_UNFINISHED("has a change that cannot end"), INGRESS_FAILING("fails as an ingress host"),
-		DOMAIN_UNREACHABLE("misses requests"), CERTIFICATE_NEEDED("needs a certificate"),
-		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
-		FAILED("has failed"), UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy"),
-		BACKUP_FAILED("has a failed backup"), BACKUP_OVERDUE("has no recent backup"),
-		RESTORE_FAILED("has a backup that could not be restored"),
+		DOMAIN_UNREACHABLE("misses requests"), STALE_PROXY("sends requests to old addresses"),
+		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
+		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
+		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
+		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.names;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

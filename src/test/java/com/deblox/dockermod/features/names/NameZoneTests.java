@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -85,8 +86,8 @@ class NameZoneTests {
 		this.table = table(network(1, ASKER, local("10.1.0.2", first, "a", "web"), remote("10.1.7.3", second, "web")));
 		assertThat(ask("web")).isEqualTo(expected);
 		assertThat(ask("web.net1")).isEqualTo(expected);
-		assertThat(
-				String.join(" ", DnsRecords.ofContainer(this.table, "asker").addresses().getOrDefault("web", Set.of())))
+		assertThat(String.join(" ",
+				new TreeSet<>(DnsRecords.ofContainer(this.table, "asker").addresses().getOrDefault("web", Set.of()))))
 			.isEqualTo(expected.replace(REFUSED, ""));
 	}
 

@@ -1,0 +1,165 @@
+package com.deblox.dockermod.features.proxies;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.ExecDetails;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.StaticProxies;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The processes of a proxy in a running container.
+ *
+ * @param commands the command of each process in the container, by its id
+ */
+record ProxyProgram(EngineClient client, ContainerDetails container, Map<String, String> commands) {
+
+	private static final Pattern FILE = Pattern.compile(" -f (\\S+)");
+
+	private static final String WORKER = "nginx: worker process";
+
+	private static final int LONGEST_CONFIGURATION = 4 << 20;
+
+	private static final Duration RELOAD_TIME = Duration.ofSeconds(4);
+
+	private static final Duration PAUSE = Duration.ofMillis(100);
+
+	/** Looks at the processes of a container. One that does not run has none. */
+	static ProxyProgram of(EngineClient client, ContainerDetails container) {
+		Map<String, String> commands = new HashMap<>();
+		try {
+			JsonNode top = client.get(DockerPath.of("containers", container.id(), "top"));
+			int pid = DockerFormat.texts(top.path("Titles")).indexOf("PID");
+			top.path("Processes")
+				.forEach((row) -> commands.put(row.path(pid).asString(""), row.path(row.size() - 1).asString("")));
+		}
+		catch (DaemonError ex) {
+			// it has just stopped
+		}
+		return new ProxyProgram(client, container, commands);
+	}
+
+	StaticProxies.Kind kind() {
+		return StaticProxies.kindOf(this.commands.values());
+	}
+
+	/** Names the processes that have looked the names up. */
+	Set<String> generation() {
+		Set<String> generation = new TreeSet<>();
+		this.commands.forEach((pid, command) -> {
+			if (command.equals(WORKER) || StaticProxies.kindOf(List.of(command)) == StaticProxies.Kind.STATIC) {
+				generation.add(this.container.startedAt() + " " + pid);
+			}
+		});
+		return generation;
+	}
+
+	/**
+	 * Whether it has restarted or reloaded since it had a generation. nginx also replaces
+	 * a single worker that has crashed, and HAProxy keeps its first process.
+	 */
+	boolean isNewerThan(Set<String> earlier) {
+		Set<String> now = generation();
+		return !earlier.containsAll(now)
+				&& (kind() != StaticProxies.Kind.RELOADED || Collections.disjoint(earlier, now));
+	}
+
+	/**
+	 * Reads the names that its configuration looks up only once.
+	 * @return the names, or {@code null} if the configuration cannot be read
+	 */
+	@Nullable Set<String> findNames() {
+		Set<String> names = new HashSet<>();
+		for (String command : Set.copyOf(this.commands.values())) {
+			Optional<List<String>> nginx = StaticProxies.commandOf(command, "-T");
+			if (nginx.isEmpty() && StaticProxies.kindOf(List.of(command)) != StaticProxies.Kind.STATIC) {
+				continue;
+			}
+			List<String> files = FILE.matcher(command).results().map((file) -> file.group(1)).toList();
+			String text = (nginx.isEmpty() && files.isEmpty()) ? null
+					: read(nginx.orElseGet(() -> Stream.concat(Stream.of("cat", "--"), files.stream()).toList()));
+			if (text == null) {
+				return null;
+			}
+			names.addAll(nginx.isPresent() ? ProxyConfigurations.ofNginx(text) : ProxyConfigurations.ofOthers(text));
+		}
+		return names;
+	}
+
+	/** Returns the output of a command, or {@code null} if it fails. */
+	private @Nullable String read(List<String> command) {
+		// without a terminal, the daemon would cut the output into frames
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("AttachStdout", true).put("Tty", true);
+		command.forEach(spec.putArray("Cmd")::add);
+		EngineClient owner = Lifecycle.asOwner(this.client, this.container);
+		try {
+			String exec = owner.createExec(this.container.id(), spec);
+			byte[] output;
+			try (EngineResponse response = owner.stream("POST", DockerPath.of("exec", exec, "start"),
+					spec.objectNode().put("Tty", true), StreamOptions.ANSWER)) {
+				output = response.body().readNBytes(LONGEST_CONFIGURATION);
+			}
+			boolean isWhole = output.length < LONGEST_CONFIGURATION
+					&& await(() -> new ExecDetails(owner.get(DockerPath.of("exec", exec, "json"))),
+							ExecDetails::hasEnded)
+						.filter((ended) -> ended.exitCode() == 0)
+						.isPresent();
+			return isWhole ? new String(output, StandardCharsets.ISO_8859_1) : null;
+		}
+		catch (DaemonError | IOException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Reloads nginx, and waits until none of its old workers takes new requests.
+	 * @return the new processes
+	 * @throws DaemonError if the reload fails
+	 */
+	ProxyProgram reload() {
+		// a command that hangs must not occupy the node for as long as a hook may
+		Deadline deadline = Deadline.in(RELOAD_TIME.multipliedBy(5));
+		Lifecycle.run("the reload of",
+				this.commands.values().stream().flatMap((one) -> StaticProxies.reloadOf(one).stream()).toList(),
+				this.container.id(), this.client.withDeadlines(() -> deadline));
+		return await(() -> of(this.client, this.container), (now) -> now.isNewerThan(generation()))
+			.orElseThrow(() -> new DaemonError(ErrorCode.CONFLICT.status(), "nginx has kept its old workers"));
+	}
+
+	private <T> Optional<T> await(Supplier<T> ask, Predicate<T> isDone) {
+		Deadline deadline = Deadline.in(RELOAD_TIME);
+		T state = ask.get();
+		while (!isDone.test(state) && !deadline.isExpired()) {
+			this.client.pause(PAUSE);
+			state = ask.get();
+		}
+		return Optional.of(state).filter(isDone);
+	}
+
+}
