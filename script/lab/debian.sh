@@ -123,6 +123,17 @@ on_debian() {
     PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"
 }
 
+# A power failure, and the next boot.
+debian_reboot() {
+  local host=$1
+  cut_link "$host"
+  kill_all_of "$host"
+  remove_cgroups_of "$host"
+  unplug "$host"
+  plug_in "$host"
+  boot_debian "$host" docker.service
+}
+
 # Also deletes the disk.
 debian_off() {
   local host=$1 folder

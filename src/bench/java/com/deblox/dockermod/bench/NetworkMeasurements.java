@@ -82,26 +82,35 @@ final class NetworkMeasurements {
 		});
 	}
 
-	/** Kills, stops and hangs a node, each {@code DOCKERMOD_ROUNDS} times. */
+	/**
+	 * Kills, stops and hangs a node, each {@code DOCKERMOD_ROUNDS} times: with a
+	 * neighbour, and as the only node of its network.
+	 */
 	static Measurement outages() {
 		Figure longest = Figure.atMost("network.outage.lookup", 1, "s");
 		Figure lost = Figure.atMost("network.outage.lost", 0, "");
-		return new Measurement(List.of(longest, lost), (lab, report) -> {
-			try (BenchNetworks networks = new BenchNetworks(lab)) {
-				networks.create(SPREAD, true);
-				NodeOutages outages = new NodeOutages(lab, networks, SPREAD);
-				List<NodeOutages.Result> results = new ArrayList<>();
-				for (int i = Integer.parseInt(System.getenv().getOrDefault("DOCKERMOD_ROUNDS", "1")); i > 0; i--) {
-					for (String fault : List.of("kill", "stop", "hang")) {
-						results.add(outages.cause(fault, fault.equals("hang") ? "resume" : "start"));
-						report.print("  " + fault + ": " + results.getLast());
+		Figure memory = Figure.atMost("network.outage.memory", 35, "MB");
+		return new Measurement(List.of(longest, lost, memory), (lab, report) -> {
+			List<NodeOutages.Result> results = new ArrayList<>();
+			double megabytes = 0;
+			for (BenchHost host : List.of(lab.last(), lab.first())) {
+				try (BenchNetworks networks = new BenchNetworks(lab)) {
+					networks.create(SPREAD, true);
+					NodeOutages outages = new NodeOutages(lab, networks, SPREAD, host);
+					for (int i = Integer.parseInt(System.getenv().getOrDefault("DOCKERMOD_ROUNDS", "1")); i > 0; i--) {
+						for (String fault : List.of("kill", "stop", "hang")) {
+							results.add(outages.cause(fault, fault.equals("hang") ? "resume" : "start"));
+							report.print("  " + fault + ": " + results.getLast());
+						}
 					}
+					megabytes = Math.max(megabytes, outages.nameServerMegabytes());
 				}
-				report.add(longest, results.stream().mapToDouble(NodeOutages.Result::longest).max().orElseThrow(),
-						"the longest of %d lookups", results.stream().mapToInt(NodeOutages.Result::lookups).sum());
-				report.add(lost, results.stream().mapToDouble((one) -> one.wrong() + one.lostPackets()).sum(),
-						"wrong lookups and lost packets in %d outages", results.size());
 			}
+			report.add(memory, megabytes, "private memory of the name server, after the lookups");
+			report.add(longest, results.stream().mapToDouble(NodeOutages.Result::longest).max().orElseThrow(),
+					"the longest of %d lookups", results.stream().mapToInt(NodeOutages.Result::lookups).sum());
+			report.add(lost, results.stream().mapToDouble((one) -> one.wrong() + one.lostPackets()).sum(),
+					"wrong lookups and lost packets in %d outages", results.size());
 		});
 	}
 

@@ -1,7 +1,10 @@
 package com.deblox.dockermod.bench;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -43,14 +46,25 @@ final class NodeOutages {
 
 	private final BenchLab lab;
 
+	private final BenchHost host;
+
 	private final BenchNetworks.Member asker;
 
 	private final BenchNetworks.Member other;
 
-	NodeOutages(BenchLab lab, BenchNetworks networks, String network) throws IOException {
+	/** With the first host, no other one has the network. */
+	NodeOutages(BenchLab lab, BenchNetworks networks, String network, BenchHost host) throws IOException {
 		this.lab = lab;
+		this.host = host;
 		this.other = networks.run("other", network, lab.first());
-		this.asker = networks.run("asker", network, lab.last());
+		this.asker = networks.run("asker", network, host);
+	}
+
+	/** Returns 0 for a build without a name server. */
+	double nameServerMegabytes() throws IOException {
+		Path file = Path.of(URI.create(this.lab.engineSocket(this.host)).getPath()).resolveSibling("names/process");
+		return Files.exists(file)
+				? new LinuxProcess(Long.parseLong(Files.readAllLines(file).getFirst())).anonymousMegabytes() : 0;
 	}
 
 	/**
@@ -64,9 +78,9 @@ final class NodeOutages {
 		try {
 			CompletableFuture<Long> lost = CompletableFuture.supplyAsync(() -> countGaps(ping));
 			Wait.pause(Duration.ofSeconds(1));
-			BenchLab.script(begin, this.lab.last().name());
+			BenchLab.script(begin, this.host.name());
 			Wait.pause(OUTAGE);
-			BenchLab.script(end, this.lab.last().name());
+			BenchLab.script(end, this.host.name());
 			BenchLab.script("wait");
 			Wait.pause(OUTAGE);
 			ping.toHandle().destroy();

@@ -5,11 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.settings.ProgramVersion;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,42 @@ class ImageLabTests extends LabTests {
 		startsWithTheCacheOfTheImage();
 		keepsItsFilesInABackup();
 		assertThat(this.image.stop("node3")).isEqualTo("143");
+	}
+
+	@Test
+	void extendedImageResolvesNamesWithoutItsNodeAlsoAfterAReboot() throws IOException {
+		this.image.build();
+		Lab.NODES.forEach((name) -> breaks("stop", name));
+		this.image.makeSecrets();
+		LabNode node = this.image.startWithSpreadNetworks("node1");
+		await(180).ignoreExceptions().until(() -> node.stateOf("node1").equals("up"));
+		assertThat(node
+			.send("POST", "/networks/create", "{\"Name\": \"net\", \"Labels\": {\"dockermod.placement\": \"spread\"}}")
+			.text()).doesNotContain("cannot");
+		assertThat(node
+			.send("POST", "/containers/create?name=web",
+					"""
+							{"Image": "busybox", "Hostname": "web", "Cmd": ["sh", "-c", "%s"], "StopSignal": "KILL",
+							"HostConfig": {"NetworkMode": "net", "RestartPolicy": {"Name": "always"}},
+							"NetworkingConfig": {"EndpointsConfig": {"net": {"Aliases": ["app"]}}}}"""
+						.formatted(OverlayLab.SERVE))
+			.status()).isEqualTo(201);
+		node.send("POST", "/containers/web/start");
+		OverlayLab.awaitPage("node1", "web", "app", "web");
+		await(60)
+			.untilAsserted(() -> assertThat(node.send("GET", "/cluster/containers").text().split(Labels.RUNS_NODE, -1))
+				.as("the node and its name server, which a drain leaves alone")
+				.hasSize(3));
+		this.image.compose("node1", "stop dockermod");
+		OverlayLab.awaitPage("node1", "web", "app", "web");
+		lab.run("kill-host", "node1");
+		lab.run("start-host", "node1", "--no-node");
+		OverlayLab.awaitPage("node1", "web", "app", "web");
+		this.image.compose("node1", "down --volumes");
+		MoveLab.onDaemon("node1", "rm -f web");
+		MoveLab.onDaemon("node1", "network rm net");
+		lab.run("kill-host", "node1");
+		lab.run("start-host", "node1", "--no-node");
 	}
 
 	/** Docker removes the history, so this build does not know its commit. */

@@ -80,12 +80,49 @@ record NodeImage(Lab lab, Path folder) {
 	 * @return the node in the container
 	 */
 	LabNode start(String name) throws IOException {
+		writeFiles(name);
+		follow(5, name, of(name));
+		return nodeOf(name);
+	}
+
+	private void writeFiles(String name) throws IOException {
 		Path own = of(name);
 		String compose = Files.readString(Path.of("compose.yaml"));
 		Files.writeString(own.resolve("compose.yaml"), compose.replace(SOCKET + ":", socket(name) + ":"));
 		Files.writeString(own.resolve("hazelcast.yaml"), discovery(name));
-		follow(5, name, own);
-		return new LabNode(name, this.lab.node(name).uri(), Files.readString(own.resolve("token")).strip());
+	}
+
+	private LabNode nodeOf(String name) throws IOException {
+		return new LabNode(name, this.lab.node(name).uri(), Files.readString(of(name).resolve("token")).strip());
+	}
+
+	/** Starts a node and its name server, from the extended image of the page. */
+	LabNode startWithSpreadNetworks(String name) throws IOException {
+		Path own = of(name);
+		Page.Fence extension = Page.run("image")
+			.findFirst()
+			.orElseThrow()
+			.fences()
+			.stream()
+			.filter((fence) -> fence.language().equals("dockerfile"))
+			.findFirst()
+			.orElseThrow();
+		// the lab's base has the packages already, and the hosts reach no mirror
+		Files.writeString(of("extended").resolve("Dockerfile"),
+				String.join("\n", extension.text()).replaceFirst("apt-get update .* chown", "chown"));
+		run("DOCKER_BUILDKIT=0", name, of("extended"), "docker build -t " + TAG + " .");
+		Files.writeString(own.resolve("compose.override.yaml"), """
+				services:
+				  dockermod: {user: "0", cap_add: [NET_ADMIN], environment: {DOCKERMOD_OVERLAY_ENCRYPTED: "false"}}
+				""");
+		writeFiles(name);
+		run("DOCKER_BUILDKIT=0", name, own, commands(5).replace("chown 5701", "chown 0")
+			.replace("docker compose up", "echo COMPOSE_PROFILES=spread >>.env\ndocker compose up"));
+		return nodeOf(name);
+	}
+
+	void compose(String name, String words) throws IOException {
+		run("DOCKER_BUILDKIT=0", name, of(name), "docker compose " + words);
 	}
 
 	/** Backs a node up, removes it with its volumes, and restores it. */

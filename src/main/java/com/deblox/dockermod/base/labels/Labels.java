@@ -161,7 +161,7 @@ public final class Labels {
 	/** The name of the project, container or volume whose move has left this volume. */
 	public static final String MOVED = "dockermod.moved";
 
-	/** Only in the index: marks the container in which a node runs. */
+	/** Only in the index: marks the containers of a node and of its name server. */
 	public static final String RUNS_NODE = "dockermod.runs-node";
 
 	/** The owner of that project, container or volume. Empty for the administrators. */

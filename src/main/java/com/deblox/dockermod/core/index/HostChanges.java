@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * rename, a clone, and a rollback to a snapshot. For one thread at a time.
  *
  * @param homes finds the present home of a container
- * @param runsNode whether this node runs in the container with an id
+ * @param runsNode whether this node or its name server runs in a container
  */
 record HostChanges(Nodes nodes, Function<ContainerEntry, NodeName> homes, ClonedContainers clones,
-		SnapshotCheck snapshots, Predicate<String> runsNode) {
+		SnapshotCheck snapshots, Predicate<ContainerEntry> runsNode) {
 
 	/**
 	 * Corrects containers of this host before the index gets them.
@@ -37,7 +37,7 @@ record HostChanges(Nodes nodes, Function<ContainerEntry, NodeName> homes, Cloned
 
 	/** The author of an image can write this label, too. */
 	private ContainerEntry withNodeMark(ContainerEntry entry) {
-		if (this.runsNode.test(entry.id())) {
+		if (this.runsNode.test(entry)) {
 			return entry.withLabel(Labels.RUNS_NODE, "true");
 		}
 		return entry.labels().containsKey(Labels.RUNS_NODE) ? entry.withLabel(Labels.RUNS_NODE, null) : entry;

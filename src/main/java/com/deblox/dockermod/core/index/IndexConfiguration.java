@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ContainerOwners;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.base.tasks.TaskClock;
 import com.deblox.dockermod.cluster.membership.HostNotices;
@@ -21,14 +22,13 @@ import com.deblox.dockermod.core.networks.ChosenAddresses;
 import com.deblox.dockermod.core.recreation.RecordedImages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IndexProperties.class)
@@ -89,7 +89,18 @@ class IndexConfiguration {
 			@Qualifier("runsNode") Predicate<String> runsNode) {
 		return new HostChanges(nodes, homes::of,
 				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
-				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")), runsNode);
+				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")),
+				(entry) -> runsNode.test(entry.id()) || isNameServer(entry, containers, runsNode));
+	}
+
+	/** The compose file of the image has this service beside that of the node. */
+	private static boolean isNameServer(ContainerEntry entry, ShardedMap<ContainerEntry> containers,
+			Predicate<String> runsNode) {
+		return "names".equals(entry.labels().get(Labels.SERVICE)) && containers.ownKeys()
+			.stream()
+			.filter(runsNode)
+			.map(containers::own)
+			.anyMatch((node) -> node != null && node.project().equals(entry.project()));
 	}
 
 	@Bean("indexHealthIndicator")

@@ -46,7 +46,10 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 			.sorted(Comparator.comparing(LocalNetwork::isInternal)
 				.thenComparing((network) -> NetworkRank.of(network, endpoints.path(network.name()))))
 			.toList();
-		dns.writeServers(hostConfig, ordered, (server) -> isGateway(server, networks));
+		// a client that connects its networks later need not join the first one
+		int gateways = new CreateRequest(spec).networks().stream().anyMatch((name) -> this.local.find(name) != null) ? 1
+				: 2;
+		dns.writeServers(hostConfig, ordered, gateways, (server) -> isGateway(server, networks));
 		boolean missesLoopback = hasOtherNetwork && ordered.getFirst().isInternal()
 				&& DnsSettings.usesHostServers(hostConfig) && !this.resolvers.findForNode().isEmpty();
 		if (missesLoopback) {

@@ -33,9 +33,6 @@ record DnsSettings(HostResolvers host) {
 	 */
 	private static final String NEUTRAL_OPTION = "attempts:2";
 
-	/** Docker asks three servers at most, and the last one is for all other names. */
-	private static final int MOST_GATEWAYS = 2;
-
 	/**
 	 * Whether the servers after a container's gateways are those of its host. The node
 	 * notes this by repeating the first gateway at the end of the list, where it does no
@@ -72,18 +69,20 @@ record DnsSettings(HostResolvers host) {
 	}
 
 	/**
-	 * Puts the gateways before a container's servers.
+	 * Puts the name server before a container's servers, of which Docker then asks only
+	 * two. One gateway answers for all overlays.
 	 * @param networks its overlays, the most important first
+	 * @param gateways how many of their gateways to name
 	 * @param isGateway knows the gateways of all hosts: a copy of an inspected container
 	 * has those of its former host
 	 */
-	void writeServers(ObjectNode hostConfig, List<LocalNetwork> networks, Predicate<String> isGateway) {
+	void writeServers(ObjectNode hostConfig, List<LocalNetwork> networks, int gateways, Predicate<String> isGateway) {
 		List<String> named = DockerFormat.texts(hostConfig.path(SERVERS));
 		boolean isCopy = usesHostServers(hostConfig)
 				&& networks.stream().anyMatch((network) -> network.overlay().subnet().hasAddress(named.getFirst()));
 		List<String> own = isCopy ? List.of() : named.stream().filter(isGateway.negate()).toList();
 		Stream
-			.concat(networks.stream().limit(MOST_GATEWAYS).map(LocalNetwork::gateway),
+			.concat(networks.stream().limit(gateways).map(LocalNetwork::gateway),
 					(own.isEmpty() ? this.host.find() : own).stream())
 			.distinct()
 			.forEach(hostConfig.putArray(SERVERS)::add);

@@ -141,18 +141,18 @@ class NameServerLabTests extends LabTests {
 	@Test
 	@Tag("release-variants")
 	void containerInFourNetworksKeepsItsOwnServersAndAllNamesAfterItLeavesTheFirst() {
-		List<String> networks = List.of("a", "b", "c", "d");
+		List<String> networks = List.of("net-a", "net-b", "net-c", "net-d");
 		for (String network : networks) {
 			docker("network create --label " + LABEL + " " + network);
 			serve("in-" + network, "node2", "--network " + network);
 		}
 		serve("app", HOST, "--dns 127.0.0.2 --dns 127.0.0.3 --network " + String.join(" --network ", networks));
 		assertThat(MoveLab.inspect(HOST, "app").at("/HostConfig/Dns")).hasSize(3);
-		docker("network disconnect a app");
+		docker("network disconnect net-a app");
 		breaks("kill", HOST);
 		networks.subList(1, 4)
 			.forEach((network) -> OverlayLab.awaitPage(HOST, "app", "in-" + network, "in-" + network));
-		await(30).until(() -> resolve(HOST, "app", "in-a").isEmpty());
+		await(30).until(() -> resolve(HOST, "app", "in-net-a").isEmpty());
 	}
 
 	private void startSite() throws IOException {
