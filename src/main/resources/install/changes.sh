@@ -130,12 +130,18 @@ replace_member() {
   sed -i "/^      - \"$gone:/d" "$settings"
 }
 
-# After this, doctor also names each host that cannot have such a network. A cluster that runs projects may need none.
+# Until end_trial, doctor names each host that cannot have such a network, and each broken path. A cluster whose projects use none
+# may need none.
 try_spread_network() {
-  [ -z "$(node ps --all --quiet --filter label=com.docker.compose.project)" ] || return 0
   set -- timeout 300 docker --host unix:///run/dockermod/docker.sock network
-  "$@" rm dockermod-install-trial >/dev/null 2>&1
-  "$@" create --label dockermod.placement=spread dockermod-install-trial >/dev/null && "$@" rm dockermod-install-trial
+  [ -z "$(node ps --all --quiet --filter label=com.docker.compose.project)" ] ||
+    [ -n "$("$@" ls --quiet --filter label=dockermod.placement=spread)" ] || return 0
+  end_trial
+  "$@" create --label dockermod.placement=spread --label dockermod.on-all-hosts dockermod-install-trial >/dev/null
+}
+
+end_trial() {
+  timeout 300 docker --host unix:///run/dockermod/docker.sock network rm dockermod-install-trial >/dev/null 2>&1 || true
 }
 
 # join_cluster INVITATION OPTION...

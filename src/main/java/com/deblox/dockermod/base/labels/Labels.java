@@ -161,6 +161,12 @@ public final class Labels {
 	/** The name of the project, container or volume whose move has left this volume. */
 	public static final String MOVED = "dockermod.moved";
 
+	/**
+	 * Puts an administrator's new spread network on all hosts at once, so that the doctor
+	 * can measure their paths.
+	 */
+	public static final String ON_ALL_HOSTS = "dockermod.on-all-hosts";
+
 	/** Only in the index: marks the containers of a node and of its name server. */
 	public static final String RUNS_NODE = "dockermod.runs-node";
 

@@ -58,7 +58,13 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 		catch (CommandException ex) {
 			failures.add(ex.getMessage());
 		}
-		JsonNode doctor = this.first.doctor();
+		JsonNode doctor;
+		try {
+			doctor = this.first.doctor();
+		}
+		finally {
+			this.first.run("remove the spread network", List.of("end_trial"));
+		}
 		DoctorReport report = new DoctorReport(doctor.path("findings").valueStream().map(Finding::of).toList());
 		report.print(doctor.path("nodes").size(), this.command.out());
 		String dockermod = "dockermod " + connect(servers);

@@ -4,8 +4,10 @@ import java.nio.file.Path;
 
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Membership;
+import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.Nodes;
-
+import com.hazelcast.core.HazelcastInstance;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -40,6 +42,14 @@ class NetworksConfiguration {
 	@Bean
 	TakenPorts takenPorts(Environment environment) {
 		return TakenPorts.of(environment);
+	}
+
+	@Bean
+	BrokenPaths brokenPaths(HazelcastInstance hazelcast, Membership membership, Nodes nodes) {
+		MirroredMap<String> shared = new MirroredMap<>(hazelcast, "broken-paths");
+		// each node writes its own entry again
+		membership.maintain(shared, (report) -> false);
+		return new BrokenPaths(shared, nodes);
 	}
 
 }

@@ -36,6 +36,9 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 	/** The option of a network for the size of the largest packet. */
 	public static final String MTU = "com.docker.network.driver.mtu";
 
+	/** The UDP port of WireGuard. */
+	public static final int WIREGUARD_PORT = 5702;
+
 	/** The bytes that VXLAN adds to a packet. */
 	public static final int VXLAN_BYTES = 50;
 

@@ -8,7 +8,8 @@
  * another id.
  */
 @ApplicationModule(id = "networks",
-		allowedDependencies = { "membership", "bytes", "client", "docker", "engine", "formats", "labels", "settings" })
+		allowedDependencies = { "membership", "replication", "bytes", "client", "docker", "engine", "formats", "labels",
+				"settings" })
 @NullMarked
 package com.deblox.dockermod.core.networks;
 

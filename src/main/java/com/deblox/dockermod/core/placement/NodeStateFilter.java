@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.placement;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -31,6 +32,14 @@ record NodeStateFilter(String name, Function<Node, @Nullable String> check) impl
 	static NodeStateFilter withRoom(List<Node> remaining) {
 		boolean hasChoice = remaining.stream().anyMatch(Node::hasRoom);
 		return new NodeStateFilter("disk", (node) -> (node.hasRoom() || !hasChoice) ? null : "its disk is full");
+	}
+
+	/**
+	 * Excludes the nodes that are cut off, unless the container can run on no other one.
+	 */
+	static NodeStateFilter withPath(List<Node> remaining, Map<NodeName, String> cutOff) {
+		boolean hasChoice = remaining.stream().anyMatch((node) -> !cutOff.containsKey(node.name()));
+		return new NodeStateFilter("overlay", (node) -> hasChoice ? cutOff.get(node.name()) : null);
 	}
 
 	/** Excludes all other nodes if the client has named one. */

@@ -11,8 +11,10 @@ import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.networks.BrokenPaths;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.OverlayHost;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,18 @@ final class OverlayHostFilter implements PlacementFilter {
 					.orElse(null);
 			}
 		};
+	}
+
+	/**
+	 * Finds the hosts whose containers miss others in the overlays, each with the reason.
+	 */
+	Map<NodeName, String> findCutOff(@Nullable BrokenPaths paths, @Nullable NodeName home, ContainerIndex containers) {
+		Map<NodeName, String> reasons = new HashMap<>();
+		if (paths != null) {
+			networks().forEach((network) -> reasons.putAll(paths.findCutOff(network, home,
+					(node) -> containers.byNetwork(network).filter((one) -> one.node().equals(node)).count())));
+		}
+		return reasons;
 	}
 
 	@Override

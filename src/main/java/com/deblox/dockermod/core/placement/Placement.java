@@ -19,6 +19,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.networks.BrokenPaths;
 import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -63,6 +64,8 @@ public final class Placement implements MeterBinder {
 
 	private volatile HostSuccessors successors = Map::of;
 
+	private volatile @Nullable BrokenPaths paths;
+
 	public Placement(Nodes nodes, Resolver resolver, FanOut fanOut, OperationDeadlines deadlines,
 			ContainerIndex containers, ResourceIndex resources, PlaceClaims claims, PlacementProperties properties) {
 		this(nodes, resolver, fanOut, deadlines,
@@ -88,6 +91,10 @@ public final class Placement implements MeterBinder {
 
 	void follow(HostSuccessors successors) {
 		this.successors = successors;
+	}
+
+	void avoid(@Nullable BrokenPaths paths) {
+		this.paths = paths;
 	}
 
 	ComposeProjects projects() {
@@ -145,12 +152,29 @@ public final class Placement implements MeterBinder {
 		Placement preview = new Placement(this.nodes, this.resolver, this.fanOut, this.deadlines, this.index.preview(),
 				this.properties, this.spread.copy(), this.reservations.copy());
 		preview.follow(this.successors);
+		preview.avoid(this.paths);
 		try {
 			return preview.assign(order);
 		}
 		catch (NoNodeException ex) {
 			return new Assignments(order, Candidates.none(ex.refusals()), preview.spread);
 		}
+	}
+
+	/**
+	 * Returns the node that an order would get, with the reason, if its containers would
+	 * miss others there.
+	 */
+	public Map<NodeName, String> previewCutOff(CreateOrder order, NodeName home) {
+		Map<NodeName, String> cutOff = new OverlayHostFilter(order, this.index.resources(),
+				new DaemonQueries(this.fanOut, this.deadlines, order, this.index.containers()))
+			.findCutOff(this.paths, home, this.index.containers());
+		if (!cutOff.isEmpty()) {
+			try (Assignments found = preview(order)) {
+				cutOff.keySet().retainAll(found.nodes());
+			}
+		}
+		return cutOff;
 	}
 
 	/** Prefers the nodes that have the image, so that it need not be copied. */
@@ -277,6 +301,8 @@ public final class Placement implements MeterBinder {
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
 				new PlatformFilter(order), overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
 				new ReservationFilter(order, daemons, this.reservations));
+		remaining.apply(NodeStateFilter.withPath(remaining.nodes(),
+				overlays.findCutOff(this.paths, home, this.index.containers())));
 		remaining.apply(NodeStateFilter.withRoom(remaining.nodes()));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();

@@ -6,6 +6,7 @@ import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.networks.BrokenPaths;
 import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -31,6 +32,11 @@ class PlacementConfiguration {
 	@Bean
 	InitializingBean successorsInConstraints(Placement placement, ObjectProvider<HostSuccessors> successors) {
 		return () -> successors.ifAvailable(placement::follow);
+	}
+
+	@Bean
+	InitializingBean brokenPathsInPlacement(Placement placement, ObjectProvider<BrokenPaths> paths) {
+		return () -> paths.ifAvailable(placement::avoid);
 	}
 
 	@Bean

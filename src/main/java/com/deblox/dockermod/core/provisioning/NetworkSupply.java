@@ -3,12 +3,14 @@ package com.deblox.dockermod.core.provisioning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -56,7 +58,21 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 	 */
 	public EngineResponse createFirst(ObjectNode spec, NodeName node, RequestContext context,
 			Supplier<EngineResponse> create) {
-		return this.overlays.create(spec, node, context, create);
+		EngineResponse response = this.overlays.create(spec, node, context, create);
+		NetworkDetails network = new NetworkDetails(spec);
+		if (!response.isError() && network.hasLabel(Labels.ON_ALL_HOSTS) && context.caller().isAdmin()
+				&& Overlay.of(spec) != null) {
+			JsonNode inspected = askOne(node, inspect(network.exactName(), context)).json();
+			for (NodeName other : this.overlays.hostsUp()) {
+				try {
+					ensure(network.exactName(), other, Objects.requireNonNullElse(inspected, spec), context);
+				}
+				catch (EngineException ex) {
+					// the doctor names each host that cannot have the network
+				}
+			}
+		}
+		return response;
 	}
 
 	/**

@@ -121,6 +121,10 @@ public final class OverlayPlanner {
 		return create.get();
 	}
 
+	List<NodeName> hostsUp() {
+		return this.hosts.nodes().up();
+	}
+
 	private static EngineResponse withWarning(EngineResponse response, String warning) {
 		return response.isError() ? response
 				: response.withBody(JsonMapper.shared()

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -8,6 +9,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeMount;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -19,11 +21,14 @@ import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PullPolicy;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.PlaceClaims;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,6 +40,43 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 	 * none.
 	 */
 	public List<NodeName> hostsFor(JsonNode service, NodeName home, RequestContext context) {
+		ObjectNode spec = rulesOf(service);
+		// a folder ties it to that host unless a rule forbids that, as a home does
+		spec.putObject("HostConfig").putArray("Binds").add("/:/host");
+		try (Assignments found = this.placement.preview(orderOf(spec, home, context))) {
+			return List.copyOf(found.nodes());
+		}
+	}
+
+	/**
+	 * Returns the host to which its rules and its data tie a service, with the reason, if
+	 * the service would miss other containers there.
+	 */
+	Map<NodeName, String> findCutOff(ComposeService service, ComposeModel model, ProjectId project) {
+		ObjectNode spec = rulesOf(service.json());
+		ObjectNode labels = spec.withObjectProperty("Labels").put(Labels.PROJECT, project.name());
+		if (!project.owner().isEmpty()) {
+			labels.put(Caller.OWNER, project.owner());
+		}
+		ObjectNode endpoints = spec.putObject("NetworkingConfig").putObject("EndpointsConfig");
+		service.networks()
+			.forEach((key) -> endpoints.putObject(ComposeText.of(model.entry("networks", key).path("name"))));
+		ArrayNode binds = spec.putObject("HostConfig")
+			.put("NetworkMode", endpoints.propertyNames().stream().findFirst().orElse("none"))
+			.putArray("Binds");
+		service.mounts()
+			.filter((mount) -> mount.isVolume() && mount.hasSource())
+			.map((mount) -> model.volume(mount.source()))
+			.filter((volume) -> !volume.key().endsWith(FileVolume.KEY) && !holders(volume).isEmpty())
+			.forEach((volume) -> binds.add(volume.name() + ":/" + binds.size()));
+		return this.placement.previewCutOff(orderOf(spec, project.home(), RequestContext.ofNode()), project.home());
+	}
+
+	private static CreateOrder orderOf(ObjectNode spec, NodeName home, RequestContext context) {
+		return new CreateOrder(spec, null, null, PullPolicy.NEVER, null, home, null, null, null, context);
+	}
+
+	private static ObjectNode rulesOf(JsonNode service) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		service.path("environment")
 			.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeText.of(value)));
@@ -43,12 +85,7 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 				spec.withObjectProperty("Labels").put(key, ComposeText.of(value));
 			}
 		});
-		// a folder ties it to that host unless a rule forbids that, as a home does
-		spec.putObject("HostConfig").putArray("Binds").add("/:/host");
-		try (Assignments found = this.placement
-			.preview(new CreateOrder(spec, null, null, PullPolicy.NEVER, null, home, null, null, null, context))) {
-			return List.copyOf(found.nodes());
-		}
+		return spec;
 	}
 
 	/**

@@ -17,8 +17,11 @@ import com.deblox.dockermod.base.linux.FirewallChain;
  */
 public final class NameServerMain {
 
-	/** How often the process applies the rules, and looks whether it is still needed. */
-	private static final Duration INTERVAL = Duration.ofSeconds(10);
+	/** How often the process looks whether it is still needed. */
+	private static final Duration TICK = Duration.ofSeconds(1);
+
+	/** The ticks after which it applies the rules again. */
+	private static final int TICKS = 10;
 
 	private NameServerMain() {
 	}
@@ -34,20 +37,19 @@ public final class NameServerMain {
 		try (NameServer _ = NameServer.open(new InetSocketAddress("0.0.0.0", NameServer.PORT),
 				(System.inheritedChannel() instanceof DatagramChannel inherited) ? inherited : null, zone)) {
 			// a node waits for this line before it ends an older process
-			System.out.println("The name server listens at the port " + NameServer.PORT);
-			do {
-				if (!zone.hasNode()) {
+			System.err.println("The name server listens at the port " + NameServer.PORT);
+			for (long tick = 0; mode == Mode.ALWAYS || names.exists(); tick++) {
+				if (tick % TICKS == 0 && !zone.hasNode()) {
 					applyRules(names.read().firewall());
 				}
-				Thread.sleep(INTERVAL);
+				Thread.sleep(TICK);
 			}
-			while (mode == Mode.ALWAYS || names.exists());
 		}
 		catch (IOException ex) {
 			System.err.println("The name server cannot listen at the port " + NameServer.PORT + " (" + ex.getMessage()
 					+ "): give the program that has this port another one");
 			// each new start would fail, too
-			Thread.sleep(INTERVAL);
+			Thread.sleep(TICK.multipliedBy(TICKS));
 			System.exit(1);
 		}
 	}

@@ -134,7 +134,7 @@ public final class NameServerProcess {
 		}
 		command.addAll(List.of("-cp", CLASS_PATH));
 		// only Spring Boot's loader finds the classes in a jar that contains jars
-		command.addAll((getClass().getClassLoader() == ClassLoader.getSystemClassLoader())
+		command.addAll(ClassLoader.getSystemClassLoader().equals(getClass().getClassLoader())
 				? List.of(NameServerMain.class.getName()) : List.of("-Dloader.main=" + NameServerMain.class.getName(),
 						"org.springframework.boot.loader.launch.PropertiesLauncher"));
 		command.addAll(List.of(this.folder.toString(), NameServerMain.Mode.WHILE_NEEDED.name()));

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,7 +99,13 @@ final class NameZone implements NameServer.Zone {
 			this.heard = this.clock.instant();
 			return question.answer(List.of(), isTcp);
 		}
-		String client = address.getHostAddress();
+		if (question.name().equals(Echo.NAME)) {
+			return Arrays.copyOf(question.refuse(), query.length);
+		}
+		return resolve(question, query, address.getHostAddress(), isTcp);
+	}
+
+	private byte[] resolve(DnsQuestion question, byte[] query, String client, boolean isTcp) {
 		boolean trusts = this.isCurrent && hasNode();
 		NameTable table = trusts ? awaitClient(client) : this.table.get().withoutNode(this.devices.get());
 		DnsRecords records = DnsRecords.ofClient(table, client);
@@ -108,21 +115,32 @@ final class NameZone implements NameServer.Zone {
 			return question.fail();
 		}
 		for (Network network : records.networks()) {
-			byte[] other = trusts ? null : askNeighbours(query, network, isTcp);
-			if (other != null && DnsQuestion.hasRecords(other)) {
-				return other;
-			}
-			// only the containers of this host can have started unknown to that neighbour
-			List<byte[]> found = records.find(question, network, (entry) -> other == null || entry.isLocal());
-			if (found != null) {
-				return question.answer(found, isTcp);
-			}
-			if (other != null && !DnsQuestion.isRefusal(other)) {
-				return other;
+			byte[] answer = merge(question, records, network, trusts ? null : askNeighbours(query, network, isTcp),
+					isTcp);
+			if (answer != null) {
+				return answer;
 			}
 		}
 		byte[] answer = isForwarded(table, records, client) ? forward(query, table.forwarders(), isTcp) : null;
 		return (answer != null) ? answer : question.refuse();
+	}
+
+	/**
+	 * Answers for one network.
+	 * @param other the answer of a neighbour, if there is one
+	 * @return {@code null} if the network lacks the name
+	 */
+	private static byte @Nullable [] merge(DnsQuestion question, DnsRecords records, Network network,
+			byte @Nullable [] other, boolean isTcp) {
+		if (other != null && DnsQuestion.hasRecords(other)) {
+			return other;
+		}
+		// only the containers of this host can have started unknown to that neighbour
+		List<byte[]> found = records.find(question, network, (entry) -> other == null || entry.isLocal());
+		if (found != null) {
+			return question.answer(found, isTcp);
+		}
+		return (other != null && !DnsQuestion.isRefusal(other)) ? other : null;
 	}
 
 	private NameTable awaitClient(String client) {

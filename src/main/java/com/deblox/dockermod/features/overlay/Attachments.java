@@ -84,6 +84,13 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 		return List.of();
 	}
 
+	/** Returns the paths on which this host's containers reach those of others. */
+	List<HostPath> paths() {
+		return HostPath.all(
+				this.local.networks().stream().filter((network) -> !this.directory.isDuplicate(network)).toList(),
+				this.neighbours, this.directory.self());
+	}
+
 	private boolean isGateway(String address, List<LocalNetwork> networks) {
 		return networks.stream()
 			.flatMap((network) -> Stream.concat(Stream.of(network.overlay()),

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.FirewallRule;
+import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.features.names.NameServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,7 @@ record DroppedPackets(Path lists) {
 	 * The packets that a firewall must accept. A rule without an interface applies to the
 	 * address of each other host.
 	 */
-	private static final List<FirewallRule> NEEDED = List.of(rule("", "udp", KernelState.WIREGUARD_PORT),
+	private static final List<FirewallRule> NEEDED = List.of(rule("", "udp", Overlay.WIREGUARD_PORT),
 			rule("", "udp", KernelState.PLAIN_PORT), rule(KernelReconciler.TUNNEL, "udp", KernelState.INNER_PORT),
 			rule(FirewallRule.BRIDGES, "tcp", Neighbour.PROBE_PORT), rule(FirewallRule.BRIDGES, "udp", NameServer.PORT),
 			rule(FirewallRule.BRIDGES, "tcp", NameServer.PORT));

@@ -129,8 +129,8 @@ final class KernelReconciler {
 	/** Describes a failure, with the remedy after the last colon. */
 	static String describe(IOException failure) {
 		return "its links cannot be made (" + failure.getMessage()
-				+ "): give the node the network of the host, and free the UDP ports " + KernelState.WIREGUARD_PORT
-				+ " to " + KernelState.INNER_PORT;
+				+ "): give the node the network of the host, and free the UDP ports " + Overlay.WIREGUARD_PORT + " to "
+				+ KernelState.INNER_PORT;
 	}
 
 	static String linkOf(KernelState.Network network) {
@@ -186,7 +186,7 @@ final class KernelReconciler {
 		}
 		WireGuardDevice.State state = this.tunnel.read();
 		if (state.key().isEmpty()) {
-			this.tunnel.initialize(KernelState.WIREGUARD_PORT);
+			this.tunnel.initialize(Overlay.WIREGUARD_PORT);
 			state = this.tunnel.read();
 		}
 		String own = KernelState.inTunnel(kernelState.address());
@@ -203,8 +203,7 @@ final class KernelReconciler {
 				unused.values().remove(address);
 			}
 			else if (!address.equals(unused.remove(host.key()))) {
-				this.tunnel.putPeer(host.key(), new InetSocketAddress(host.address(), KernelState.WIREGUARD_PORT),
-						address);
+				this.tunnel.putPeer(host.key(), new InetSocketAddress(host.address(), Overlay.WIREGUARD_PORT), address);
 			}
 		}
 		for (String key : unused.keySet()) {

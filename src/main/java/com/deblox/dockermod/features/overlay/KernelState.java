@@ -18,9 +18,6 @@ import com.deblox.dockermod.core.networks.Subnet;
  */
 record KernelState(String address, List<Network> networks) {
 
-	/** The UDP port of WireGuard. */
-	static final int WIREGUARD_PORT = 5702;
-
 	/** The UDP port of VXLAN for overlays without encryption. */
 	static final int PLAIN_PORT = 5703;
 

@@ -206,6 +206,9 @@ final class Neighbour implements AutoCloseable {
 		/** Whether the kernel of a host answers at its address in an overlay. */
 		boolean reaches(String gateway, Duration timeout);
 
+		/** Returns the size of the largest packet that its name server answers, or 0. */
+		int echo(String gateway, int mtu);
+
 	}
 
 }

@@ -19,6 +19,8 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.cluster.peer.PeerStreams;
 import com.deblox.dockermod.core.networks.OverlayHost;
+import com.deblox.dockermod.features.names.Echo;
+import com.deblox.dockermod.features.names.NameServer;
 
 /**
  * Calls other hosts: their nodes at the port for streams, and their kernels through the
@@ -44,6 +46,11 @@ record NeighbourClient(PeerStreams streams) implements Neighbour.Transport {
 				response.close();
 			}
 		};
+	}
+
+	@Override
+	public int echo(String gateway, int mtu) {
+		return Echo.measure(new InetSocketAddress(InetAddress.ofLiteral(gateway), NameServer.PORT), mtu);
 	}
 
 	@Override

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,12 +26,12 @@ import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.linux.FirewallChain;
 import com.deblox.dockermod.base.linux.FirewallKind;
 import com.deblox.dockermod.base.linux.NetworkPrograms;
-import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.base.linux.WireGuardDevice;
 import com.deblox.dockermod.core.networks.FreeSubnets;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.OverlayHost;
 import com.deblox.dockermod.core.networks.OverlayProperties;
+import com.deblox.dockermod.core.networks.PathReport;
 import com.deblox.dockermod.core.networks.Subnet;
 
 /**
@@ -44,8 +44,8 @@ public final class OverlayCheck {
 
 	private static final Pattern EFFECTIVE = Pattern.compile("CapEff:\\s*(\\p{XDigit}+)");
 
-	/** The time for a probe, which includes the handshake of WireGuard. */
-	private static final Duration PROBE_TIME = Duration.ofSeconds(2);
+	/** The time for the calls of one check to the daemon. */
+	private static final Duration CALL_TIME = Duration.ofSeconds(2);
 
 	/** The wait for the probes of the other hosts, which check at about the same time. */
 	private static final Duration OTHER_PROBES = Duration.ofMillis(500);
@@ -66,6 +66,8 @@ public final class OverlayCheck {
 
 	private final LastingAddresses addresses;
 
+	private final DockerRules rules;
+
 	/**
 	 * Whether somebody has asked this host for an overlay. Until then, a cluster without
 	 * overlays skips the check.
@@ -73,7 +75,8 @@ public final class OverlayCheck {
 	private volatile boolean isWanted;
 
 	OverlayCheck(FreeSubnets subnets, OverlayProperties properties, Attachments attachments, Overlays overlays,
-			Neighbour.Transport transport, NameMasks masks, LastingAddresses addresses) {
+			Neighbour.Transport transport, NameMasks masks, LastingAddresses addresses, DockerRules rules) {
+		this.rules = rules;
 		this.addresses = addresses;
 		this.subnets = subnets;
 		this.properties = properties;
@@ -104,7 +107,7 @@ public final class OverlayCheck {
 					.toList());
 	}
 
-	private static String findMissingRight() {
+	static String findMissingRight() {
 		if (!hasCapability()) {
 			return "its node lacks the capability CAP_NET_ADMIN: start it with the unit of "
 					+ "the package, or as docs/networks.md says for the jar and the image";
@@ -128,18 +131,19 @@ public final class OverlayCheck {
 
 	/**
 	 * Examines this host, if the cluster has overlays or somebody asked for one. Takes
-	 * two seconds if a neighbour does not answer, and two more if the daemon is slow.
+	 * four seconds if a neighbour does not answer, and two more if the daemon is slow.
 	 * @return the problems, each with its remedy after the last colon
 	 */
 	public List<String> findProblems() {
 		Map<String, Overlay> all = this.attachments.directory().overlays();
+		List<String> ofDocker = this.rules.areLost() ? List.of(PathReport.LOST_RULES) : List.of();
 		if (all.isEmpty() && !this.isWanted) {
-			return List.of();
+			return ofDocker;
 		}
 		Set<String> problems = new LinkedHashSet<>();
 		try {
 			OverlayHost host = describe(all.values().stream().map(Overlay::id).toList(),
-					EngineRequest.of("GET", OverlayHost.PATH, RequestContext.ofNode(), Deadline.in(PROBE_TIME)));
+					EngineRequest.of("GET", OverlayHost.PATH, RequestContext.ofNode(), Deadline.in(CALL_TIME)));
 			problems.addAll(List.of(host.rights(), host.encrypts() ? host.wireGuard() : ""));
 			all.values().forEach((overlay) -> problems.add(Objects.toString(host.refuse(overlay), "")));
 			problems.remove("");
@@ -154,9 +158,10 @@ public final class OverlayCheck {
 			problems.addAll(findMissingRules());
 			problems.addAll(ForwardPolicy.findProblems(this.subnets.daemon()));
 			problems.addAll(unreached);
-			problems.addAll(this.masks.findCollisions(Deadline.in(PROBE_TIME)));
+			problems.addAll(this.masks.findCollisions(Deadline.in(CALL_TIME)));
 			problems.addAll(this.addresses.findHints(Deadline.in(LIST_TIME)));
 		}
+		problems.addAll(ofDocker);
 		if (!all.isEmpty()) {
 			problems.addAll(new DnsSettings(this.attachments.resolvers()).findProblems());
 		}
@@ -180,36 +185,27 @@ public final class OverlayCheck {
 		}).toList();
 	}
 
-	/** Tries one overlay of each kind with each neighbour whose node answers. */
+	/** Measures each path once, as the {@link PathWatch} does. */
 	private List<String> probeNeighbours() {
-		Map<String, String> gateways = new TreeMap<>();
 		Deadline others = Deadline.in(OTHER_PROBES);
-		for (LocalNetwork network : this.attachments.local().networks()) {
-			for (Neighbour neighbour : this.attachments.neighbours().all()) {
-				Segment segment = neighbour.report().segment(network.id());
-				if (segment != null && neighbour.state() == Neighbour.State.FOLLOWED) {
-					int port = network.overlay().encrypted() ? KernelState.WIREGUARD_PORT : KernelState.PLAIN_PORT;
-					String problem = "packets do not pass between it and " + neighbour.name()
-							+ ": unless another finding names a missing rule, let the UDP port " + port
-							+ " through the firewalls of both hosts";
-					if (gateways.putIfAbsent(problem, segment.gateway()) == null
-							&& !neighbour.address().isUnresolved()) {
-						DroppedPackets.knock(new InetSocketAddress(neighbour.address().getAddress(), port),
-								segment.gateway());
-					}
-				}
-			}
-		}
-		Map<String, String> outcomes = PortProbe.outcomes(gateways,
-				(gateway) -> this.transport.reaches(gateway, PROBE_TIME) ? "" : gateway);
-		if (!gateways.isEmpty()) {
+		List<HostPath> paths = this.attachments.paths();
+		List<CompletableFuture<List<String>>> problems = paths.stream()
+			.map((path) -> CompletableFuture.supplyAsync(() -> probe(path), Thread::startVirtualThread))
+			.toList();
+		if (!paths.isEmpty()) {
 			LockSupport.parkNanos(others.remaining().toNanos());
 		}
-		return outcomes.entrySet()
-			.stream()
-			.filter((outcome) -> !outcome.getValue().isEmpty())
-			.map(Map.Entry::getKey)
-			.toList();
+		return problems.stream().flatMap((found) -> found.join().stream()).toList();
+	}
+
+	private List<String> probe(HostPath path) {
+		InetSocketAddress host = path.neighbour().address();
+		if (!host.isUnresolved()) {
+			DroppedPackets.knock(new InetSocketAddress(host.getAddress(), path.port()), path.gateway());
+		}
+		int largest = path.measure(this.transport);
+		return (largest == path.mtu()) ? List.of()
+				: List.of(path.broken(largest, 0).describe("it and " + path.neighbour().name()));
 	}
 
 	/**

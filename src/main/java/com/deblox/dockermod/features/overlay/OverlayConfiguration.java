@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.overlay;
 
 import java.nio.file.Path;
+import java.time.Clock;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
@@ -8,6 +9,7 @@ import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.networks.BrokenPaths;
 import com.deblox.dockermod.core.networks.ChosenAddresses;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -15,7 +17,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ OverlayDirectory.class, OverlayFilter.class, NeighbourClient.class, Attachments.class, OverlayCheck.class,
-		NameTables.class })
+		NameTables.class, PathProblems.class })
 class OverlayConfiguration {
 
 	@Bean
@@ -49,6 +51,19 @@ class OverlayConfiguration {
 	Overlays overlays(LocalSegments local, Neighbours neighbours, OverlayDirectory directory, ChangeSignal signal,
 			NamePublisher names) {
 		return new Overlays(local, neighbours, directory, signal, names);
+	}
+
+	@Bean
+	DockerRules dockerRules(StateFiles files, DaemonSubscription events) {
+		DockerRules rules = DockerRules.ofThisHost(files.inCache("docker-rules"));
+		events.addListener(rules);
+		return rules;
+	}
+
+	@Bean(initMethod = "start")
+	PathWatch pathWatch(Attachments attachments, NeighbourClient wire, DockerRules rules, BrokenPaths cluster,
+			Clock clock) {
+		return new PathWatch(attachments::paths, wire, rules::areLost, cluster::share, clock);
 	}
 
 	@Bean

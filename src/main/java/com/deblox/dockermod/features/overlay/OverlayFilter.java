@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.Operation;
@@ -71,6 +72,8 @@ public final class OverlayFilter implements EngineFilter {
 
 	private final ChosenAddresses chosen;
 
+	private final PathWatch paths;
+
 	private final LocalSegments local;
 
 	private final NodeName self;
@@ -82,7 +85,8 @@ public final class OverlayFilter implements EngineFilter {
 	private final ReentrantLock creation = new ReentrantLock();
 
 	OverlayFilter(Overlays overlays, Attachments attachments, OverlayCheck check, OverlayProperties properties,
-			NameMasks masks, LastingAddresses addresses, ChosenAddresses chosen) {
+			NameMasks masks, LastingAddresses addresses, ChosenAddresses chosen, PathWatch paths) {
+		this.paths = paths;
 		this.addresses = addresses;
 		this.chosen = chosen;
 		this.overlays = overlays;
@@ -233,7 +237,7 @@ public final class OverlayFilter implements EngineFilter {
 		if (networks.isEmpty()) {
 			return next.execute(request);
 		}
-		networks.forEach(this.overlays::awaitLinks);
+		networks.forEach(this::join);
 		List<String> warnings = new ArrayList<>(this.attachments.changeContainer(spec, networks));
 		String name = DockerFormat.withoutSlash(Objects.toString(request.path().parameter("name"), ""));
 		networks.forEach((network) -> warnings.addAll(this.masks.findWarnings(name, spec, network)));
@@ -242,6 +246,20 @@ public final class OverlayFilter implements EngineFilter {
 					() -> send(request, spec, next)));
 		return publish(Objects.toString(created.createdId(), ""), true,
 				DockerFormat.withWarnings(created.toResponse(), warnings));
+	}
+
+	/** Waits for the links of a network, and refuses a first container without a path. */
+	private void join(LocalNetwork network) {
+		this.overlays.awaitLinks(network);
+		boolean isFirst = this.local.containers()
+			.values()
+			.stream()
+			.noneMatch((one) -> one.endpoints().containsKey(network.id()));
+		String reason = isFirst ? this.paths.refuse(network) : null;
+		if (reason != null) {
+			throw new EngineException(ErrorCode.CONFLICT, this.self,
+					this.self + " cannot have a container of the network " + network.name() + ", because " + reason);
+		}
 	}
 
 	private EngineResponse start(EngineRequest request, Engine next) {
@@ -259,7 +277,7 @@ public final class OverlayFilter implements EngineFilter {
 		}
 		boolean connects = request.path().segments().getLast().equals("connect");
 		if (connects && network != null) {
-			this.overlays.awaitLinks(network);
+			join(network);
 			this.attachments.changeEndpoint(body.path("EndpointConfig"), network);
 		}
 		boolean hasMasks = connects && this.masks.beforeConnect(request.path().segments().get(1), body, next);

@@ -13,8 +13,8 @@
  * no disk. It is not derived from the cluster's secret, because WireGuard accepts only
  * one key for a peer, so a new secret would break the tunnels. A node checks whether its
  * host can have an overlay only when it is asked for one, so a cluster without overlays
- * loads no module and runs no program. If two sides of a network split choose the same
- * slice, the later host stays outside the network, and the doctor reports it.
+ * loads no module for them. If two sides of a network split choose the same slice, the
+ * later host stays outside the network, and the doctor reports it.
  * <p>
  * To find out whether a silent host is up, a node connects to a closed port of its
  * gateway. After a reboot, the host has no link that could answer there, so the names of
@@ -24,8 +24,8 @@
  * namespace, and the daemon restarts containers without it.
  */
 @ApplicationModule(id = "overlay",
-		allowedDependencies = { "names", "tasks", "traffic", "index", "networks", "discovery", "membership", "peer",
-				"bytes", "client", "docker", "engine", "findings", "formats", "labels", "linux", "storage" })
+		allowedDependencies = { "names", "problems", "tasks", "traffic", "index", "networks", "discovery", "membership",
+				"peer", "bytes", "client", "docker", "engine", "findings", "formats", "labels", "linux", "storage" })
 @NullMarked
 package com.deblox.dockermod.features.overlay;
 

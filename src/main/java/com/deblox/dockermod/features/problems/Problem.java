@@ -46,7 +46,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	private static final int MAX_TEXT = 1000;
 
 	static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK, Kind.CONTAINER_LOST,
-			Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED, Kind.NAME_SERVER_DOWN);
+			Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED, Kind.NAME_SERVER_DOWN,
+			Kind.PATH_BROKEN, Kind.FIREWALL_RULES_LOST);
 
 	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
@@ -200,6 +201,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 		NOT_SERVING("does not serve"), ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
 		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),
+		PATH_BROKEN("has no working path to another host"), FIREWALL_RULES_LOST("has lost Docker's firewall rules"),
 		NAME_SERVER_DOWN("has no name server for its spread networks"), STATE_UNSAVED("cannot write its state"),
 		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
 		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),

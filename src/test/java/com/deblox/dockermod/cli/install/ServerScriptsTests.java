@@ -88,11 +88,15 @@ class ServerScriptsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "'', true, rm 0", "'', false, 1", "abc, false, 0" })
-	void trialRemovesItsNetworkAndSparesAClusterWithProjects(String containers, String works, String result)
-			throws IOException {
-		assertThat(run("dockermod() { echo %s; }; docker() { echo $4; %s; }; echo $(try_spread_network; echo $?)"
-			.formatted(containers, works))).containsExactly(result);
+	@CsvSource({ "'', '', true, rm create 0", "'', '', false, rm create 1", "abc, '', false, 0",
+			"abc, def, true, rm create 0" })
+	void trialSparesAClusterWhoseProjectsHaveNoSpreadNetwork(String containers, String networks, String works,
+			String result) throws IOException {
+		assertThat(
+				run(("dockermod() { echo %s; }; docker() { [ $4 != ls ] || { echo %s; return; }; echo $4 >&3; %s; }; "
+						+ "echo $(try_spread_network 3>&1; echo $?)")
+					.formatted(containers, networks, works)))
+			.containsExactly(result);
 	}
 
 	private List<String> run(String script) throws IOException {

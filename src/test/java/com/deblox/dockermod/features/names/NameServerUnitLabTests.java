@@ -61,7 +61,8 @@ class NameServerUnitLabTests {
 	void siteOutlivesTheNodeTheNameServerAnUpgradeAndARebootWithoutTheNode() {
 		this.lab.run("servers", "1");
 		this.lab.run("laptop", "script/dockermod", "cluster", "install", "root@host-a");
-		assertThat(run(UNITS)).as("without a spread network").isEqualTo("inactive inactive");
+		await(30)
+			.untilAsserted(() -> assertThat(run(UNITS)).as("without a spread network").isEqualTo("inactive inactive"));
 		run("mkdir shop && cd shop && cat >compose.yaml <<'END' && dockermod deploy\n" + PROJECT + "END");
 		awaitSite();
 		assertThat(run("pgrep -cf '[N]ameServerMain'; " + UNITS)).isEqualTo("1\nactive active");

@@ -172,6 +172,11 @@ class OverlayReportTests {
 	private final class FakeWire implements Neighbour.Transport {
 
 		@Override
+		public int echo(String gateway, int mtu) {
+			return 0;
+		}
+
+		@Override
 		public InputStream follow(NodeName node, InetSocketAddress address, List<String> networks) throws IOException {
 			if (!OverlayReportTests.this.nodeAnswers) {
 				throw new IOException("refused");

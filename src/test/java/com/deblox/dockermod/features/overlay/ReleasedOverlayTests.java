@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.OverlayHost;
+import com.deblox.dockermod.core.networks.PathReport;
 import com.deblox.dockermod.core.networks.Subnet;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
@@ -35,6 +36,7 @@ class ReleasedOverlayTests {
 	void messagesKeepTheirFields() throws IOException {
 		Released.assertRecord("overlay-report", OverlayReport.class);
 		Released.assertRecord("overlay-host", OverlayHost.class);
+		Released.assertRecord("path-report", PathReport.class);
 	}
 
 	@Test
@@ -65,7 +67,7 @@ class ReleasedOverlayTests {
 	@Test
 	void hostKeepsItsEndpoints() throws IOException {
 		Released.assertDerived("overlay-endpoints",
-				(address) -> String.join(" ", address + ":" + KernelState.WIREGUARD_PORT,
+				(address) -> String.join(" ", address + ":" + Overlay.WIREGUARD_PORT,
 						address + ":" + KernelState.PLAIN_PORT,
 						KernelState.inTunnel(address) + ":" + KernelState.INNER_PORT));
 	}
