@@ -86,8 +86,9 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 		if (response instanceof NodeResponse.Failed failed) {
 			throw failed.failure();
 		}
-		if (response.status() == 404) {
+		if (isMissing(response, name)) {
 			create(name, node, inspected, context);
+			return;
 		}
 		JsonNode there = response.json();
 		if (there != null && !Provenance.ownerOfResource(there).equals(Provenance.ownerOfResource(inspected))) {
@@ -104,7 +105,14 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 	 * A node that does not answer counts as having it: the create then reports the error.
 	 */
 	private boolean isOn(NodeName node, String name, RequestContext context) {
-		return askOne(node, inspect(name, context)).status() != 404;
+		return !isMissing(askOne(node, inspect(name, context)), name);
+	}
+
+	/** A daemon that lacks the network {@code db} shows one whose id starts with that. */
+	private boolean isMissing(NodeResponse inspected, String name) {
+		JsonNode shown = inspected.json();
+		return inspected.status() == 404 || (shown != null && name.matches("[0-9a-f]+")
+				&& !new NetworkDetails(shown).exactName().equals(name) && !this.use.holders(name).isEmpty());
 	}
 
 	private void create(String name, NodeName node, JsonNode inspected, RequestContext context) {

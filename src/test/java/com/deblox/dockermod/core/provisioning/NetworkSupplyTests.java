@@ -54,6 +54,20 @@ class NetworkSupplyTests {
 	}
 
 	@Test
+	void createWhenTheNameBeginsTheIdOfAnotherNetworkCopiesItAllTheSame() {
+		for (FakeDocker docker : List.of(this.cluster.dockerA, this.cluster.dockerB)) {
+			String shown = docker.equals(this.cluster.dockerA) ? "{\"Name\":\"db\",\"Id\":\"1\"}"
+					: "{\"Name\":\"other\",\"Id\":\"db1\"}";
+			docker.engine()
+				.answers((request) -> request.path().toString().equals("/networks/db")
+						? docker.engine().answer(200, shown) : answer(docker, request, false, 201));
+		}
+		this.cluster.networkUse().created("db", RoutingCluster.A);
+		assertThat(create("db", null).status()).isEqualTo(201);
+		assertThat(this.cluster.dockerB.asked()).containsSubsequence(MAKE, CREATE);
+	}
+
+	@Test
 	void createWhenNodeHasTheNetworkAsksNoOtherNode() {
 		has(this.cluster.dockerB, true, 201);
 		assertThat(create("net", 5).status()).isEqualTo(201);
