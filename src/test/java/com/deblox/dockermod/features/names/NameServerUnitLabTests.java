@@ -59,12 +59,7 @@ class NameServerUnitLabTests {
 
 	@Test
 	void siteOutlivesTheNodeTheNameServerAnUpgradeAndARebootWithoutTheNode() {
-		this.lab.run("servers", "1");
-		this.lab.run("laptop", "script/dockermod", "cluster", "install", "root@host-a");
-		await(30)
-			.untilAsserted(() -> assertThat(run(UNITS)).as("without a spread network").isEqualTo("inactive inactive"));
-		run("mkdir shop && cd shop && cat >compose.yaml <<'END' && dockermod deploy\n" + PROJECT + "END");
-		awaitSite();
+		startSite();
 		assertThat(run("pgrep -cf '[N]ameServerMain'; " + UNITS)).isEqualTo("1\nactive active");
 
 		run("docker exec -d shop-db-1 sh -c \"until [ -e /tmp/end ]; do " + QUERY
@@ -95,10 +90,39 @@ class NameServerUnitLabTests {
 		await(60).untilAsserted(() -> assertThat(run(UNITS)).isEqualTo("inactive inactive"));
 	}
 
+	@Test
+	void siteOutlivesADowngradeToTheLastReleaseWithoutANameServerAndTheUpgrade() {
+		String release = Lab.execute(List.of("script/build-commit", "--package", "4fc1cf94")).strip();
+		startSite();
+		Lab.execute(List.of("bash", "-c", "cp $0/*.deb $1/old.deb && cp target/dockermod_*.deb $1/new.deb", release,
+				this.lab.folder().resolve("debian1/root/root").toString()));
+		run("dpkg --install old.deb");
+		awaitSite();
+		assertThat(run("pgrep -cf '[N]ameServerMain' || true")).isEqualTo("0");
+		run("cd shop && dockermod deploy --force-recreate");
+		assertThat(run("docker inspect shop-app-1 shop-db-1")).doesNotContain("dockermod.address");
+		String containers = run("docker ps -q");
+
+		run("dpkg --install new.deb");
+		await(60).untilAsserted(() -> assertThat(run(UNITS)).isEqualTo("active active"));
+		run("systemctl stop dockermod");
+		awaitSite();
+		assertThat(run("docker ps -q")).isEqualTo(containers);
+	}
+
+	private void startSite() {
+		this.lab.run("servers", "1");
+		this.lab.run("laptop", "script/dockermod", "cluster", "install", "root@host-a");
+		await(30)
+			.untilAsserted(() -> assertThat(run(UNITS)).as("without a spread network").isEqualTo("inactive inactive"));
+		run("mkdir shop && cd shop && cat >compose.yaml <<'END' && dockermod deploy\n" + PROJECT + "END");
+		awaitSite();
+	}
+
 	private void awaitSite() {
 		await(120).ignoreExceptions()
 			.untilAsserted(() -> assertThat(
-					run("docker exec shop-admin-1 wget -T 3 -qO- proxy && docker exec shop-db-1 " + QUERY))
+					run("docker exec shop-admin-1 timeout 3 wget -qO- proxy && docker exec shop-db-1 " + QUERY))
 				.isEqualTo("app\n1"));
 	}
 
