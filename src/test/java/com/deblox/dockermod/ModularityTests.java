@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+
 import org.springframework.modulith.core.ApplicationModule;
 import org.springframework.modulith.core.ApplicationModules;
 
@@ -82,8 +83,8 @@ class ModularityTests {
 	void newCodeAsksTheDirectoryOfProjects() throws IOException {
 		assertThat(usersOutsideTheIndex("Labels\\.HOME")).isSubsetOf("DockerEvent", "ContainerRow", "NetworkRoutes",
 				"NetworkCreate", "HostVolumes", "ComposeUpFilter", "Takeover", "MovePlanner", "TargetBuilder",
-				"ProjectContainers", "OneOffCommand", "ServicePlacement", "StatusCommand", "EventLines", "OwnerLabel",
-				"Locations", "SingleCreate");
+				"OneOffCommand", "ServicePlacement", "StatusCommand", "EventLines", "OwnerLabel", "Locations",
+				"SingleCreate");
 		assertThat(usersOutsideTheIndex("\\bProjectHomes\\b")).isSubsetOf("ProjectDirectory", "HoldScopes", "Placement",
 				"ComposeProjects", "LocalityFilter");
 		assertThat(usersOutsideTheIndex("\\.(byProject|nodesOfVolumes|nodesOfNetworks)\\(")).isSubsetOf(

@@ -151,7 +151,7 @@ public final class ContainerIndex {
 		this.hasFailedOver = hasFailedOver;
 	}
 
-	boolean hasFailedOver(String project, NodeName from) {
+	public boolean hasFailedOver(String project, NodeName from) {
 		return this.hasFailedOver.test(project, from);
 	}
 

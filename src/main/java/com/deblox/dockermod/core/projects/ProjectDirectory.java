@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.projects;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,35 +46,6 @@ public final class ProjectDirectory {
 	/** Returns an entry for each home of each project, sorted. */
 	public List<ProjectEntry> all() {
 		return select(this.homes.containers().all(), (project) -> true);
-	}
-
-	/**
-	 * As {@link #all}, as users should see them. The records of a home that is gone for
-	 * good reach its heir only with the next change, but they are the heir's already.
-	 */
-	public List<ProjectEntry> allWithHeirs() {
-		return all().stream()
-			.collect(
-					Collectors.groupingBy((entry) -> entry.id().projectName(), LinkedHashMap::new, Collectors.toList()))
-			.values()
-			.stream()
-			.flatMap(this::inherit)
-			.toList();
-	}
-
-	private Stream<ProjectEntry> inherit(List<ProjectEntry> ofProject) {
-		List<ProjectEntry> left = ofProject.stream()
-			.filter((entry) -> entry.isLeft() && isHomeGone(entry.id()))
-			.sorted(ProjectEntry.NEWEST_FIRST)
-			.toList();
-		List<ProjectEntry> present = ofProject.stream().filter((entry) -> !entry.isLeft()).toList();
-		if (left.isEmpty() || present.size() != 1 || present.getFirst().files() != null) {
-			return ofProject.stream();
-		}
-		return ofProject.stream()
-			.filter((entry) -> !left.contains(entry))
-			.map((entry) -> entry.isLeft() ? entry : new ProjectEntry(entry.id(), entry.containers(), entry.volumes(),
-					entry.hasNetworks(), false, left.getFirst().records()));
 	}
 
 	/** Returns the projects of all owners that have a name. */
@@ -233,30 +203,6 @@ public final class ProjectDirectory {
 					.map(this::homeOf)
 					.findFirst()
 					.orElse(host));
-	}
-
-	/**
-	 * Finds the new home of a project with jobs, where no container shows it. They follow
-	 * a home that was renamed. From one that is gone for good, they go on only if all of
-	 * them fail over, because any other job can have had its data there.
-	 * @return {@code null} if its records stay where they are
-	 */
-	public @Nullable NodeName heirOf(ProjectId project) {
-		Set<NodeName> present = homesOf(project.projectName());
-		StoredProjects.Version version = present.contains(project.home()) ? null : get(project).version();
-		if (version == null || version.jobs().isEmpty() || present.size() > 1) {
-			return null;
-		}
-		NodeName heir = this.nodes.presentName(project.home(), version.began().getEpochSecond());
-		if (heir.equals(project.home()) && version.standalone() && version.failsOver()) {
-			heir = Stream
-				.concat(present.stream(), this.nodes.isGone(heir) ? this.nodes.up().stream().sorted() : Stream.empty())
-				.findFirst()
-				.orElse(heir);
-		}
-		boolean isFree = (present.isEmpty() || present.contains(heir))
-				&& get(ProjectId.at(project.projectName(), heir)).files() == null;
-		return (isFree && !heir.equals(project.home())) ? heir : null;
 	}
 
 	/**

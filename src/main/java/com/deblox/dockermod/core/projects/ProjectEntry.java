@@ -41,6 +41,25 @@ public record ProjectEntry(ProjectId id, List<ContainerEntry> containers, List<R
 		return (this.records != null) ? this.records.version() : null;
 	}
 
+	/** Returns the start of the last successful deploy. */
+	Instant began() {
+		StoredProjects.Version version = version();
+		return (version != null) ? version.began() : Instant.EPOCH;
+	}
+
+	/** Returns a time at which the records were at this home. */
+	Instant changed() {
+		StoredProjects.Files files = files();
+		return (files != null) ? files.changed() : began();
+	}
+
+	/** Returns this entry with the records of a former home. */
+	ProjectEntry inheriting(ProjectEntry former) {
+		return new ProjectEntry(this.id, this.containers, this.volumes, former.hasNetworks, false,
+				new StoredProjects.Records(this.id, (former.files() != null) ? former.files() : files(),
+						former.version()));
+	}
+
 	/** Returns the services with an active schedule. */
 	public List<String> jobs() {
 		StoredProjects.Version version = version();

@@ -4,7 +4,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ Lifecycle.class, ProjectDirectory.class, ContainerPruneFilter.class, VolumePruneFilter.class })
+@Import({ Lifecycle.class, ProjectDirectory.class, RecordsHome.class, ContainerPruneFilter.class,
+		VolumePruneFilter.class })
 class ProjectsConfiguration {
 
 }

@@ -17,6 +17,12 @@ public interface StoredProjects {
 	/** Returns the needs of each task in the last deploy of a project. It can block. */
 	List<TaskNeeds> needsOf(ProjectId project);
 
+	/** Whether the records at a home are what a transfer from another one has left. */
+	boolean isCopy(ProjectId from, ProjectId to);
+
+	/** Whether the stored files can give containers to another owner, by a label. */
+	boolean namesOwner(ProjectName project);
+
 	/**
 	 * The records of a project at one home.
 	 *

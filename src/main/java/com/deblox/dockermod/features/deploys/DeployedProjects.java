@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeService;
@@ -75,6 +76,18 @@ final class DeployedProjects implements StoredProjects {
 						.max(Comparator.comparingLong(Deploy::number))
 						.map(DeployedProjects::describe)
 						.orElse(null)));
+	}
+
+	@Override
+	public boolean isCopy(ProjectId from, ProjectId to) {
+		return new RecordsTransfer(this.store, this.history).hasBegun(from, to);
+	}
+
+	@Override
+	public boolean namesOwner(ProjectName project) {
+		return this.store.withFiles()
+			.filter((stored) -> stored.project().projectName().equals(project))
+			.anyMatch((stored) -> stored.files().values().stream().anyMatch((text) -> text.contains(Caller.OWNER)));
 	}
 
 	private static Version describe(Deploy last) {

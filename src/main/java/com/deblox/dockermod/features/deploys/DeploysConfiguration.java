@@ -5,6 +5,8 @@ import java.time.Clock;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
@@ -38,6 +40,7 @@ import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.server.security.RoleRights;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -54,7 +57,7 @@ import org.springframework.context.annotation.Import;
 		CutOffHostsCheck.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
 		LostInputs.class, FailedDeploys.class, HistoryImages.class, UnspreadServices.class, DeployPulls.class,
 		DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class,
-		ComposeFilter.Services.class })
+		RecordsTransfer.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean
@@ -66,6 +69,11 @@ class DeploysConfiguration {
 	StoredProjects storedProjects(ProjectStore store, DeployHistory history, SecretStore secrets,
 			ObjectProvider<TaskModels> reader) {
 		return new DeployedProjects(store, history, secrets, reader::getObject);
+	}
+
+	@Bean
+	RecordsWatch recordsWatch(RecordsHome homes, RecordsTransfer transfer, Holds holds, NodeName self) {
+		return new RecordsWatch(homes, transfer, holds, self).start();
 	}
 
 	@Bean

@@ -81,7 +81,7 @@ public final class ProjectCatalog {
 			StoredProject stored = find(project, Set.of());
 			return (stored != null) ? asDeployed(saved(stored), stored.project()) : null;
 		}
-		this.projects.followFailover(project, RequestContext.ofNode());
+		this.projects.fetchRecords(project.projectName());
 		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
 				: null;
 		return asDeployed((onHost != null) ? onHost : saved(this.store.find(project)), project);
@@ -240,15 +240,6 @@ public final class ProjectCatalog {
 			.map(Deploy::project)
 			.distinct()
 			.collect(Collectors.toMap(Function.identity(), this.history::schedules));
-	}
-
-	/**
-	 * Takes over the files and the history of a project, if it has failed over to this
-	 * host.
-	 */
-	public void followFailover(ProjectId former) {
-		this.projects.followFailover(new ProjectId(former.name(), former.owner(), this.self.value()),
-				ProjectStarts.asOwner(former.owner(), RequestContext.ofNode()));
 	}
 
 	/** Returns the project's containers in the index, also those of lost hosts. */

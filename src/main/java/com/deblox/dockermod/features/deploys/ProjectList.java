@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.ProjectName;
-import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
@@ -17,7 +17,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the projects for a client. */
-record ProjectList(ProjectDirectory directory, ProjectPlaces places) {
+record ProjectList(RecordsHome homes, ProjectPlaces places) {
 
 	/**
 	 * Lists those of a client and its groups, the newest first. Only an administrator's
@@ -25,7 +25,7 @@ record ProjectList(ProjectDirectory directory, ProjectPlaces places) {
 	 * @param all whether to add those without stored files
 	 */
 	Answer of(boolean all, LastBackups backups, Caller caller) {
-		Map<Boolean, List<Listed>> isOwn = this.directory.allWithHeirs()
+		Map<Boolean, List<Listed>> isOwn = this.homes.list()
 			.stream()
 			.filter((entry) -> caller.owns(entry.id().owner()) && (entry.files() != null || (all && entry.isActive())))
 			.sorted(ProjectEntry.NEWEST_FIRST)

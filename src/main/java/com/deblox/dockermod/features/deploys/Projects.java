@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -21,6 +20,7 @@ import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -77,9 +77,15 @@ public final class Projects implements Secrets.Deployments {
 
 	private final LostParts lost;
 
+	private final RecordsHome homes;
+
+	private final RecordsTransfer transfer;
+
 	Projects(Cluster cluster, ProjectTargets targets, ProjectContainers containers, ProjectPlaces places,
 			ProjectDirectory directory, ProjectStore store, DeployHistory history, DeployDispatch dispatch,
-			ProjectEraser eraser, DeployList list, LostParts lost) {
+			ProjectEraser eraser, DeployList list, LostParts lost, RecordsHome homes, RecordsTransfer transfer) {
+		this.homes = homes;
+		this.transfer = transfer;
 		this.lost = lost;
 		this.cluster = cluster;
 		this.targets = targets;
@@ -99,7 +105,7 @@ public final class Projects implements Secrets.Deployments {
 
 	ProjectList.Answer list(boolean all, LastBackups backups, RequestContext context) {
 		this.targets.checkUse(context);
-		return new ProjectList(this.directory, this.places).of(all, backups, context.caller());
+		return new ProjectList(this.homes, this.places).of(all, backups, context.caller());
 	}
 
 	@Override
@@ -169,7 +175,8 @@ public final class Projects implements Secrets.Deployments {
 			checkLostData(project, target.context().caller());
 		}
 		if (verb == ComposeVerb.DEPLOY) {
-			followGoneHome(project);
+			NodeName home = this.cluster.node(project.node()).name();
+			this.homes.beforeDeploy(ProjectId.at(project.projectName(), home)).ifPresent(this.transfer::carryOut);
 		}
 		return this.dispatch.send(project, verb, new DeployDispatch.Options(to, turn, author, target.administrator()),
 				(draft.length > 0) ? draft : null, target.context());
@@ -191,21 +198,6 @@ public final class Projects implements Secrets.Deployments {
 	private Optional<LostPart> findLostData(ProjectId project) {
 		return NodeName.isValid(project.node()) ? this.lost.missedBy(project.projectName(), project.home()).findFirst()
 				: Optional.empty();
-	}
-
-	/**
-	 * Takes over the history of a home that is gone, which would otherwise run the old
-	 * jobs after its return.
-	 */
-	private void followGoneHome(ProjectId project) {
-		if (this.store.find(project) == null && findLostData(project).isEmpty()
-				&& this.directory.homesOfData(project.projectName()).isEmpty()) {
-			this.directory.withRecords(project.projectName())
-				.stream()
-				.filter(this.directory::isHomeGone)
-				.findFirst()
-				.ifPresent((gone) -> moved(gone, this.cluster.node(project.node()).name()));
-		}
 	}
 
 	/**
@@ -274,7 +266,7 @@ public final class Projects implements Secrets.Deployments {
 	}
 
 	boolean moved(ProjectId old, NodeName to) {
-		return new RecordsTransfer(this.store, this.history).move(old, ProjectId.at(old.projectName(), to));
+		return this.transfer.move(old, ProjectId.at(old.projectName(), to));
 	}
 
 	/**
@@ -287,27 +279,13 @@ public final class Projects implements Secrets.Deployments {
 	}
 
 	ProjectId find(ProjectTarget target) {
-		ProjectId project = this.targets.locate(target);
-		followFailover(project, target.context());
-		return project;
+		fetchRecords(target.project());
+		return this.targets.locate(target);
 	}
 
-	/**
-	 * Moves the stored files to the new home of a project, because they still name a host
-	 * that was lost or renamed.
-	 */
-	void followFailover(ProjectId project, RequestContext context) {
-		if (this.store.find(project) != null) {
-			return;
-		}
-		this.directory.withRecords(project.projectName())
-			.stream()
-			.flatMap((home) -> Stream.ofNullable(this.store.find(home)))
-			.filter((stored) -> Stream.ofNullable(this.directory.heirOf(stored.project()))
-				.anyMatch((heir) -> heir.value().equals(project.node()))
-					|| this.containers.hasFailedOver(project, stored, context))
-			.findFirst()
-			.ifPresent((stored) -> moved(stored.project(), project.home()));
+	/** Takes the records of a project to the home where they belong. */
+	void fetchRecords(ProjectName project) {
+		this.homes.find(project).ifPresent(this.transfer::carryOut);
 	}
 
 }

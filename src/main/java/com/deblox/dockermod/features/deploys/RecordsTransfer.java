@@ -6,10 +6,13 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves the stored files and the history of a project to another home. Nothing else does.
@@ -20,6 +23,22 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
  * and no node finishes a transfer in the wrong direction.
  */
 record RecordsTransfer(ProjectStore store, DeployHistory history) {
+
+	private static final Logger logger = LoggerFactory.getLogger(RecordsTransfer.class);
+
+	void carryOut(RecordsHome.Transfer due) {
+		if (move(due.from(), due.to())) {
+			logger.info("The records of {} are at {} now: {}", due.from().key(), due.to().node(), due.reason());
+		}
+	}
+
+	/** Whether the target has the files of the source, and no deploy of its own. */
+	boolean hasBegun(ProjectId from, ProjectId to) {
+		StoredProject files = this.store.find(from);
+		StoredProject copy = this.store.find(to);
+		return copy != null && (files == null || files.files().equals(copy.files()))
+				&& findOthers(this.history.withForgotten(from), to).noneMatch(RecordsTransfer::counts);
+	}
 
 	/**
 	 * Replaces what the target has, unless that includes a later deploy.

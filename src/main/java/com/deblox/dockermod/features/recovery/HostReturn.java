@@ -17,8 +17,7 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
-import com.deblox.dockermod.core.projects.ProjectEntry;
-import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.helpers.DataHost;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +36,8 @@ final class HostReturn {
 
 	private final PartRetirement retirement;
 
+	private final RecordsHome homes;
+
 	private final Holds holds;
 
 	private final IdentityGuard identity;
@@ -48,11 +49,12 @@ final class HostReturn {
 
 	private final Map<String, String> failures = new HashMap<>();
 
-	HostReturn(LostParts parts, HostInventory inventory, PartRetirement retirement, Holds holds, IdentityGuard identity,
-			Clock clock) {
+	HostReturn(LostParts parts, HostInventory inventory, PartRetirement retirement, RecordsHome homes, Holds holds,
+			IdentityGuard identity, Clock clock) {
 		this.parts = parts;
 		this.inventory = inventory;
 		this.retirement = retirement;
+		this.homes = homes;
 		this.holds = holds;
 		this.identity = identity;
 		this.clock = clock;
@@ -107,30 +109,13 @@ final class HostReturn {
 	/** Waits for the index, which says whether the project is still at home here. */
 	private void end(LostPart part, NodeName self) {
 		if (find(self).anyMatch(Node::isTracked)) {
-			takeRecordsBack(part, self);
+			this.homes.afterReturn(part, self).forEach((due) -> this.inventory.catalog().moveHere(due.from()));
 			this.parts.observe(part, part.in(LostPart.State.RETURNED));
 		}
 	}
 
 	private Stream<Node> find(NodeName node) {
 		return Stream.ofNullable(this.retirement.hosts().nodes().find(node));
-	}
-
-	/**
-	 * A restore that has failed, or a host that stood in, can have the stored files and
-	 * the schedules.
-	 */
-	private void takeRecordsBack(LostPart part, NodeName self) {
-		ProjectEntry here = this.inventory.directory().get(ProjectId.at(part.project(), self));
-		if (part.home() && part.state() != LostPart.State.REPLACED && here.files() == null
-				&& !(here.containers().isEmpty() && here.volumes().isEmpty())) {
-			this.inventory.directory()
-				.find(part.project())
-				.stream()
-				.filter((entry) -> entry.files() != null && !part.otherHomes().contains(entry.id().node()))
-				.min(ProjectEntry.NEWEST_FIRST)
-				.ifPresent((entry) -> this.inventory.catalog().moveHere(entry.id()));
-		}
 	}
 
 	/**

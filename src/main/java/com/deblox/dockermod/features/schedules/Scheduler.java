@@ -11,13 +11,13 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
@@ -36,6 +36,8 @@ final class Scheduler implements AutoCloseable {
 
 	private final Jobs jobs;
 
+	private final RecordsHome homes;
+
 	private final OneOffs oneOffs;
 
 	private final Holds holds;
@@ -48,8 +50,9 @@ final class Scheduler implements AutoCloseable {
 
 	private final BackgroundTask task = BackgroundTask.of("schedules", this::startDue).every(INTERVAL);
 
-	Scheduler(Jobs jobs, OneOffs oneOffs, Holds holds, Executor threads) {
+	Scheduler(Jobs jobs, RecordsHome homes, OneOffs oneOffs, Holds holds, Executor threads) {
 		this.jobs = jobs;
+		this.homes = homes;
 		this.oneOffs = oneOffs;
 		this.holds = holds;
 		this.threads = threads;
@@ -61,31 +64,13 @@ final class Scheduler implements AutoCloseable {
 	}
 
 	void startDue() {
-		List<Job> all = this.jobs.all().toList();
-		all.stream()
-			.map(Job::project)
-			.distinct()
-			.filter((project) -> !this.jobs.directory().isKnown(project.home()))
-			.forEach(this::follow);
-		List<Job> due = all.stream().filter((job) -> job.isDue(this.jobs.clock().instant())).toList();
+		List<Job> due = this.jobs.all().filter((job) -> job.isDue(this.jobs.clock().instant())).toList();
 		this.delays.keySet().retainAll(due.stream().map(Job::key).toList());
 		due.stream()
 			.filter((job) -> !decide(job).isEmpty())
 			.sorted(Comparator.comparing((job) -> job.next().orElseThrow()))
 			.collect(Collectors.groupingBy((job) -> job.project().owner()))
 			.forEach((owner, own) -> this.threads.execute(() -> own.forEach(this::attempt)));
-	}
-
-	/**
-	 * Takes over the records of a project whose new home is this host.
-	 * @return whether it has a new home, on any host
-	 */
-	private boolean follow(ProjectId project) {
-		NodeName heir = this.jobs.directory().heirOf(project);
-		if (this.jobs.nodes().self().equals(heir)) {
-			this.jobs.catalog().followFailover(project);
-		}
-		return heir != null;
 	}
 
 	private void note(Job job, UnaryOperator<Job.Delay> change) {
@@ -130,18 +115,16 @@ final class Scheduler implements AutoCloseable {
 
 	private boolean isOwn(Job job, Node self) {
 		ProjectId project = job.project();
-		if (follow(project)) {
+		// on their way, the records can be at both homes
+		if (this.homes.find(project.projectName())
+			.filter((due) -> List.of(due.from(), due.to()).contains(project))
+			.isPresent()) {
 			return false;
 		}
 		// a label can give the containers to another owner, so these count, too
-		List<String> homes = this.jobs.catalog().homesOf(project.name(), project.owner());
-		if (!homes.contains(project.node())) {
-			if (homes.contains(self.name().value())) {
-				this.jobs.catalog().followFailover(project);
-			}
-			if (this.jobs.directory().get(project).isLeft()) {
-				return false;
-			}
+		if (!this.jobs.catalog().homesOf(project.name(), project.owner()).contains(project.node())
+				&& this.jobs.directory().get(project).isLeft()) {
+			return false;
 		}
 		if (project.home().equals(self.name())) {
 			return true;

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.schedules;
 
 import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 
 import org.springframework.context.annotation.Bean;
@@ -12,8 +13,8 @@ import org.springframework.context.annotation.Import;
 class SchedulesConfiguration {
 
 	@Bean
-	Scheduler scheduler(Jobs jobs, OneOffs oneOffs, Holds holds) {
-		return new Scheduler(jobs, oneOffs, holds, Thread.ofVirtual().name("scheduled-start")::start).start();
+	Scheduler scheduler(Jobs jobs, RecordsHome homes, OneOffs oneOffs, Holds holds) {
+		return new Scheduler(jobs, homes, oneOffs, holds, Thread.ofVirtual().name("scheduled-start")::start).start();
 	}
 
 }

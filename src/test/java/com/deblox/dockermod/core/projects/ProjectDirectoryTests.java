@@ -93,34 +93,6 @@ class ProjectDirectoryTests {
 	}
 
 	@Test
-	void allWithHeirsShowsAProjectOnceWithItsFilesWhenItsHomeIsGivenUp() {
-		this.scene.deployTask(SHOP);
-		this.scene.container("web", SHOP, "b");
-		this.scene.giveUp("a");
-		assertThat(this.directory.all()).hasSize(2);
-		assertThat(this.directory.allWithHeirs()).singleElement()
-			.matches((entry) -> entry.id().node().equals("b") && entry.files() != null && entry.isDeployed());
-	}
-
-	@Test
-	void heirOfJobsThatFailOverIsTheFirstHostOnceTheHomeIsGivenUp() {
-		this.scene.deployJob(SHOP, true);
-		assertThat(this.directory.heirOf(SHOP)).isNull();
-		this.scene.giveUp("a");
-		assertThat(this.directory.heirOf(SHOP)).isEqualTo(new NodeName("b"));
-	}
-
-	@Test
-	void heirOfAJobThatCanHaveDataIsOnlyTheRenamedHost() {
-		this.scene.deployJob(SHOP, false);
-		this.scene.deployJob(OF_ANN, false);
-		this.scene.giveUp("a");
-		this.scene.rename("b", "d");
-		assertThat(this.directory.heirOf(SHOP)).isNull();
-		assertThat(this.directory.heirOf(OF_ANN)).isEqualTo(new NodeName("d"));
-	}
-
-	@Test
 	void needsCountUntilTheProjectIsRemoved() {
 		this.scene.needs.add(new TaskNeeds(SHOP, "report", Set.of("shop_data"), Set.of(), Set.of(), null));
 		this.scene.deployJob(SHOP, false);

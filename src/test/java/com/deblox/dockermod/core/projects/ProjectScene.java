@@ -135,6 +135,16 @@ public final class ProjectScene implements StoredProjects {
 	}
 
 	@Override
+	public boolean isCopy(ProjectId from, ProjectId to) {
+		return false;
+	}
+
+	@Override
+	public boolean namesOwner(ProjectName project) {
+		return false;
+	}
+
+	@Override
 	public List<TaskNeeds> needsOf(ProjectId project) {
 		return this.needs.stream().filter((task) -> task.project().equals(project)).toList();
 	}

@@ -7,6 +7,7 @@ import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
@@ -32,7 +33,8 @@ public final class ComposeFixtures {
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()),
-				mock(), new DeployDispatch(cluster, directory, places, mock()), mock(), mock(), mock());
+				mock(), new DeployDispatch(cluster, directory, places, mock()), mock(), mock(), mock(),
+				new RecordsHome(directory, mock(), mock(), mock(), mock()), mock());
 	}
 
 }

@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.ProjectScene;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
@@ -102,7 +103,9 @@ class ProjectTargetsTests {
 		LastBackups backups = mock();
 		LastBackups.Last last = new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null);
 		given(backups.of(OF_ANN)).willReturn(last);
-		ProjectList list = new ProjectList(this.scene.directory, this.places);
+		ProjectList list = new ProjectList(
+				new RecordsHome(this.scene.directory, this.scene, this.scene.index, mock(), this.scene.nodes),
+				this.places);
 		ProjectList.Answer all = list.of(true, backups, Caller.TOKEN);
 		assertThat(all.projects()).map(ProjectList.Listed::dockerInstance).containsExactly("c");
 		assertThat(all.ofUsers()).containsExactly(new ProjectList.Listed("shop", "ann", "b", "1970-01-01T00:00:00Z",

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,13 +14,11 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -29,17 +26,17 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
-import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.ProjectScene;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.FakeCluster;
-import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -57,7 +54,6 @@ import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.spy;
 
 /**
  * The hosts a, b and c, with real records of the project shop. Clients are connected to
@@ -95,13 +91,16 @@ public final class RecordsScene {
 
 	private final ProjectPlaces places = new ProjectPlaces(this.cluster, this.directory, mock());
 
-	private final ProjectContainers containers = spy(new ProjectContainers(this.cluster, this.places));
+	public final RecordsHome recordsHome = new RecordsHome(this.directory, this.stored, this.objects.index, this.parts,
+			this.nodes);
 
-	final Projects projects = new Projects(this.cluster,
-			new ProjectTargets(new RoleRights(), this.directory, this.places), this.containers, this.places,
-			this.directory, this.store, this.history, mock(), mock(), mock(), this.parts);
+	final RecordsTransfer transfer = new RecordsTransfer(this.store, this.history);
 
-	private boolean hasFailedOver;
+	final Holds holds = mock();
+
+	private final Projects projects = new Projects(this.cluster,
+			new ProjectTargets(new RoleRights(), this.directory, this.places), mock(), this.places, this.directory,
+			this.store, this.history, mock(), mock(), mock(), this.parts, this.recordsHome, this.transfer);
 
 	private long seconds;
 
@@ -116,19 +115,7 @@ public final class RecordsScene {
 		given(this.cluster.node(anyString()))
 			.will((call) -> Optional.ofNullable(this.known.get(new NodeName(call.getArgument(0))))
 				.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null, "No such node")));
-		willAnswer((call) -> Map.of("web", this.objects.index.all().stream().map(this::rowOf).toList()))
-			.given(this.containers)
-			.list(any(), any());
 		List.of("a", "b", "c").forEach((name) -> see(name, name, NodeState.UP));
-	}
-
-	private ContainerSummary rowOf(ContainerEntry entry) {
-		Map<String, String> labels = new HashMap<>(entry.labels());
-		if (this.hasFailedOver) {
-			labels.putAll(Map.of(Labels.FAILOVER, "on-node-failure", "com.docker.compose.project.working_dir",
-					LAYOUT.folder(), "com.docker.compose.project.config_files", LAYOUT.folder() + "/compose.yaml"));
-		}
-		return new ContainerSummary(JsonMapper.shared().valueToTree(Map.of("Labels", labels)));
 	}
 
 	public static ProjectId at(String home) {
@@ -149,7 +136,6 @@ public final class RecordsScene {
 
 	/** Starts a copy on b of a container that a had. */
 	public void failOver() {
-		this.hasFailedOver = true;
 		this.objects.container("copy", at("b"), "b");
 		this.objects.index.setFailedOver((project, from) -> from.value().equals("a"));
 	}
@@ -205,8 +191,8 @@ public final class RecordsScene {
 	}
 
 	public ProjectCatalog catalogOn(String node) {
-		return new ProjectCatalog(new NodeName(node), this.projects, this.containers, this.places, this.directory,
-				mock(), this.store, this.history);
+		return new ProjectCatalog(new NodeName(node), this.projects, mock(), this.places, this.directory, mock(),
+				this.store, this.history);
 	}
 
 	/** Returns the homes at which the list of projects shows the stored files. */
@@ -225,14 +211,7 @@ public final class RecordsScene {
 
 	/** Lets each node do what it does without a request. */
 	public void idle() {
-		for (NodeName node : this.nodes.up()) {
-			catalogOn(node.value()).schedules().forEach((project, jobs) -> {
-				if (!jobs.isEmpty() && (node.equals(this.directory.heirOf(project))
-						|| catalogOn(node.value()).homesOf("shop", "").equals(List.of(node.value())))) {
-					catalogOn(node.value()).followFailover(project);
-				}
-			});
-		}
+		this.nodes.up().forEach((node) -> new RecordsWatch(this.recordsHome, this.transfer, this.holds, node).run());
 	}
 
 	/** Asks for the history. */

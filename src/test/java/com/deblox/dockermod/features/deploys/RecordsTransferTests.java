@@ -5,6 +5,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.BDDMockito.given;
 
 /** The project has three deploys at its home a. */
 class RecordsTransferTests {
@@ -34,7 +36,7 @@ class RecordsTransferTests {
 	}
 
 	private void transfer(ProjectId from, ProjectId to) {
-		new RecordsTransfer(this.scene.store, this.scene.history).move(from, to);
+		this.scene.transfer.move(from, to);
 	}
 
 	/** Returns the stored file, and then that of each deploy. */
@@ -84,6 +86,65 @@ class RecordsTransferTests {
 		LongStream.rangeClosed(1, moved).forEach((number) -> this.scene.moveDeploy(FROM, number, TO));
 		transfer(FROM, TO);
 		assertMoved();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1, 2, 3, 4, 5, 6, 7 })
+	void heirAfterACrashAtAnyWriteFetchesTheRestByItself(int writes) {
+		this.scene.forget("a");
+		this.scene.objects.giveUp("a");
+		this.scene.objects.container("web", TO, "b");
+		this.scene.crashAfter(writes);
+		this.scene.idle();
+		assertThat(at(FROM)).isNotEmpty();
+		assertThat(this.scene.recordsHome.list()).singleElement()
+			.matches((entry) -> entry.id().equals(TO) && entry.files() != null && !entry.jobs().isEmpty());
+		this.scene.idle();
+		assertMoved();
+		assertThat(this.scene.recordsHome.all()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1, 2 })
+	void newHomeFetchesWhatTheMoveOfAnOlderNodeHasLeftOnceTheProjectIsFree(int moved) {
+		this.scene.objects.container("web", TO, "b");
+		this.scene.copyFiles(FROM, TO);
+		this.scene.deleteFiles(FROM);
+		LongStream.rangeClosed(1, moved).forEach((number) -> this.scene.moveDeploy(FROM, number, TO));
+		given(this.scene.holds.isChanging("ann", "shop")).willReturn(true, false);
+		this.scene.idle();
+		assertThat(this.scene.recordsHome.all())
+			.containsExactly(new RecordsHome.Transfer(FROM, TO, RecordsHome.Reason.UNFINISHED));
+		this.scene.idle();
+		assertMoved();
+	}
+
+	@Test
+	void heirWithADeployOfItsOwnInheritsNothingEvenWithTheSameFiles() {
+		deploy(TO, 1, "v3");
+		deploy(FROM, 4, "v3");
+		this.scene.forget("a");
+		this.scene.objects.giveUp("a");
+		this.scene.objects.container("web", TO, "b");
+		assertThat(this.scene.recordsHome.all()).isEmpty();
+	}
+
+	@Test
+	void recordsFollowContainersThatAreBackAfterAFailover() {
+		this.scene.objects.container("web", TO, "b");
+		assertThat(this.scene.recordsHome.all()).isEmpty();
+		this.scene.objects.index.setFailedOver((project, from) -> from.equals(TO.home()));
+		this.scene.idle();
+		assertMoved();
+	}
+
+	@Test
+	void containersOfAnotherOwnerAttractNoRecords() {
+		deploy(RecordsScene.at("a"), 1, "services:");
+		this.scene.forget("a");
+		this.scene.objects.giveUp("a");
+		this.scene.objects.container("web", new ProjectId("shop", "bob", "b"), "b");
+		assertThat(this.scene.recordsHome.all()).isEmpty();
 	}
 
 	@Test

@@ -15,6 +15,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -48,7 +49,9 @@ class HostReturnTests {
 
 	private final HostReturn hostReturn = new HostReturn(this.scene.parts,
 			new HostInventory(this.scene.directory, this.scene.index, this.scene.resources, this.catalog, mock()),
-			this.retirement, this.scene.holds, this.identity, this.clock);
+			this.retirement, new RecordsHome(this.scene.directory, this.scene.stored, this.scene.index,
+					this.scene.parts, this.scene.nodes),
+			this.scene.holds, this.identity, this.clock);
 
 	@BeforeEach
 	void bringBack() {

@@ -133,7 +133,8 @@ class RecordsHomeTableTests {
 			IdentityGuard identity = mock();
 			given(identity.isServing()).willReturn(true);
 			Clock clock = mock();
-			HostReturn back = new HostReturn(this.scene.parts, this.inventory, retirement, mock(), identity, clock);
+			HostReturn back = new HostReturn(this.scene.parts, this.inventory, retirement, this.scene.recordsHome,
+					mock(), identity, clock);
 			for (Instant now : List.of(Instant.EPOCH, Instant.EPOCH.plus(HostReturn.SETTLING))) {
 				given(clock.instant()).willReturn(now);
 				back.run();

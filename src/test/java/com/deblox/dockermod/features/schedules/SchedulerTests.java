@@ -18,12 +18,14 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.ProjectScene;
+import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
 import com.deblox.dockermod.features.problems.Problem;
+import com.nimbusds.oauth2.sdk.id.State;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,6 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
 
 /**
  * Schedulers share a fake clock and the records of a job that is due each day at 03:00.
@@ -116,7 +117,9 @@ class SchedulerTests {
 
 	/** Each one is new, as after a restart. */
 	private Scheduler on(String node) {
-		return new Scheduler(jobsOn(node), this.oneOffs, this.holds, Runnable::run);
+		return new Scheduler(jobsOn(node),
+				new RecordsHome(this.scene.directory, this.scene, this.scene.index, mock(), this.scene.nodes),
+				this.oneOffs, this.holds, Runnable::run);
 	}
 
 	private List<String> tick(Scheduler scheduler, String... times) {
@@ -169,14 +172,11 @@ class SchedulerTests {
 	}
 
 	@Test
-	void startDueLetsOnlyTheHeirTakeTheProjectOverEvenBeforeARunIsDue() {
+	void startDueWhileTheRecordsAreOnTheirWayToTheHeirWaits() {
 		schedule(true);
 		this.scene.deployJob(SHOP, true);
 		this.scene.giveUp("home");
-		tick(on("b"), "1T01:00");
-		then(this.catalog).should(never()).followFailover(any());
-		tick(on("a"), "1T01:00");
-		then(this.catalog).should().followFailover(SHOP);
+		assertThat(tick(on("a"), "1T03:01")).isEmpty();
 	}
 
 	@Test

@@ -39,8 +39,6 @@ import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.helpers.OrphanProcesses;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
-import com.deblox.dockermod.features.projectfiles.ProjectLayout;
-import com.deblox.dockermod.features.projectfiles.StoredProject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -73,22 +71,6 @@ public final class ProjectContainers {
 	 */
 	public boolean hasContainers(ProjectId project, RequestContext context) {
 		return this.places.isPartlyUnavailable(project, context) || !list(project, context).isEmpty();
-	}
-
-	/**
-	 * Whether a project has only one home, and came there by a failover or because the
-	 * cluster no longer knows its former home.
-	 */
-	public boolean hasFailedOver(ProjectId project, StoredProject former, RequestContext context) {
-		return this.places.homes(project.name(), context.caller()).equals(List.of(project.node()))
-				&& list(project, context).values()
-					.stream()
-					.flatMap(List::stream)
-					.map(ContainerSummary::labels)
-					.anyMatch((labels) -> (labels.has(Labels.FAILOVER)
-							&& former.layout().equals(ProjectLayout.ofLabels(labels)))
-							|| (labels.path(Labels.HOME).asString("").equals(former.project().node())
-									&& this.places.isForgotten(former.project().home())));
 	}
 
 	/** Asks the daemons, and returns the containers by service, the newest first. */

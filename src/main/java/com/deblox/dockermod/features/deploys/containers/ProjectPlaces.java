@@ -84,11 +84,6 @@ public record ProjectPlaces(Cluster cluster, ProjectDirectory directory, PlaceCl
 		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(name));
 	}
 
-	/** Whether the cluster no longer knows a node, not even as a lost one. */
-	boolean isForgotten(NodeName name) {
-		return !this.directory.isKnown(name);
-	}
-
 	/** Returns the node that creates a task, which needs no home. */
 	public NodeName runnerOfTask(ProjectId project, Caller caller) {
 		return this.directory.isHomeGone(project) ? self() : runnerOf(project, caller);
