@@ -119,6 +119,11 @@ public final class ContainerIndex {
 		return ids.map(this.map::get).filter(Objects::nonNull);
 	}
 
+	/** The listener runs after each change, and must not block. */
+	public void addListener(Runnable listener) {
+		this.map.addListener((key, before, now) -> listener.run());
+	}
+
 	/**
 	 * Adds a test for containers that have failed over to another host, or that compose
 	 * has replaced there. Their names mean the newer copies.

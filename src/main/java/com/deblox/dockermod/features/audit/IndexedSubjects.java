@@ -17,6 +17,8 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.NetworkDefinition;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.observability.SubjectIndex;
 
@@ -24,7 +26,8 @@ import com.deblox.dockermod.server.observability.SubjectIndex;
  * Looks up the objects of requests in the indexes of containers, volumes and networks. If
  * an index lacks an object, the record has only the name or id that the client sent.
  */
-record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) implements SubjectIndex {
+record IndexedSubjects(ContainerIndex containers, ResourceIndex resources,
+		ProjectDirectory directory) implements SubjectIndex {
 
 	private static final int MAX_MATCHES = 100;
 
@@ -74,17 +77,22 @@ record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) imple
 	}
 
 	/**
-	 * The reference can begin with an owner. Without one, the caller's own comes first.
+	 * Finds the containers of a project, or the project itself if it has only jobs. The
+	 * reference can begin with an owner. Without one, the caller's own comes first.
 	 */
 	private List<Subject> findProject(String reference, Caller caller) {
-		String own = reference.contains("/") ? reference : ProjectName.of(caller.ownerOfNew(null), reference).key();
-		boolean hasOwn = !this.containers.homes(own).isEmpty();
-		return this.containers.all()
-			.stream()
-			.filter((entry) -> reference.endsWith(entry.labels().getOrDefault(Labels.PROJECT, "/")))
-			.filter((entry) -> hasOwn ? entry.project().equals(own)
-					: caller.sees(entry.owner()) && reference.equals(entry.labels().get(Labels.PROJECT)))
-			.map(IndexedSubjects::describe)
+		ProjectName own = reference.contains("/") ? ProjectName.ofKey(reference)
+				: ProjectName.of(caller.ownerOfNew(null), reference);
+		List<ProjectEntry> active = this.directory.named(own.name()).stream().filter(ProjectEntry::isActive).toList();
+		boolean hasOwn = active.stream().anyMatch((entry) -> entry.id().projectName().equals(own));
+		return active.stream()
+			.filter((entry) -> hasOwn ? entry.id().projectName().equals(own)
+					: caller.sees(ProjectName.labelOf(entry.id().owner())) && reference.equals(own.name()))
+			.flatMap(
+					(entry) -> entry.containers().isEmpty()
+							? Stream.of(new Subject(Subject.Kind.PROJECT, own.name(), "", own.name(), "", "",
+									entry.id().owner(), ""))
+							: entry.containers().stream().map(IndexedSubjects::describe))
 			.toList();
 	}
 

@@ -9,7 +9,7 @@
  */
 @ApplicationModule(id = "audit",
 		allowedDependencies = { "index", "routing", "membership", "observability", "rest", "security", "web", "bytes",
-				"client", "engine", "formats", "labels", "storage" })
+				"client", "engine", "formats", "labels", "storage", "projects" })
 @NullMarked
 package com.deblox.dockermod.features.audit;
 

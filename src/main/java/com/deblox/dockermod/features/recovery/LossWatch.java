@@ -13,6 +13,7 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
+import com.deblox.dockermod.core.projects.ProjectId;
 
 /**
  * Records what a lost host had when the cluster forgets it, and then what replaces that.
@@ -50,6 +51,11 @@ final class LossWatch implements AutoCloseable {
 	void start() {
 		this.nodes.addListener(this.task::wake);
 		this.parts.addListener(this.task::wake);
+		this.inventory.containers().addListener(() -> {
+			if (this.parts.open().findAny().isPresent()) {
+				this.task.wakeAfter(INTERVAL);
+			}
+		});
 		this.task.start();
 	}
 
@@ -64,7 +70,7 @@ final class LossWatch implements AutoCloseable {
 		}
 	}
 
-	/** Returns whether nothing is left to watch. */
+	/** Returns whether it can rest until a node, a part or a container changes. */
 	boolean run() {
 		for (Node host : this.nodes.allKnown().stream().filter(Node::isLost).toList()) {
 			List<LostPart> found = this.inventory.of(host);
@@ -80,7 +86,17 @@ final class LossWatch implements AutoCloseable {
 			.toList()
 			.forEach((part) -> this.parts.observe(part, withSuccessors(part)));
 		this.own.run();
-		return this.ofLost.isEmpty() && this.parts.open().findAny().isEmpty();
+		return this.ofLost.isEmpty() && this.parts.open().noneMatch(this::isUnsettled);
+	}
+
+	/** Whether its host is back, or it waits for a hold to end or for jobs to move. */
+	private boolean isUnsettled(LostPart part) {
+		NodeName host = new NodeName(part.node());
+		return this.parts.hostOf(part) != null
+				|| part.containers().stream().anyMatch((one) -> this.inventory.containers().on(host, one.id()) != null)
+				|| this.holds.isChanging(part.owner(), part.name())
+				|| (part.state() != LostPart.State.REPLACED && part.containers().isEmpty()
+						&& !this.inventory.directory().get(ProjectId.at(part.project(), host)).jobs().isEmpty());
 	}
 
 	/**

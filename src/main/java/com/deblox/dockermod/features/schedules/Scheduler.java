@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -64,13 +65,31 @@ final class Scheduler implements AutoCloseable {
 	}
 
 	void startDue() {
-		List<Job> due = this.jobs.all().filter((job) -> job.isDue(this.jobs.clock().instant())).toList();
+		List<Job> due = this.jobs.all().filter(orSkip((job) -> job.isDue(this.jobs.clock().instant()))).toList();
 		this.delays.keySet().retainAll(due.stream().map(Job::key).toList());
 		due.stream()
-			.filter((job) -> !decide(job).isEmpty())
+			.filter(orSkip((job) -> !decide(job).isEmpty()))
 			.sorted(Comparator.comparing((job) -> job.next().orElseThrow()))
 			.collect(Collectors.groupingBy((job) -> job.project().owner()))
 			.forEach((owner, own) -> this.threads.execute(() -> own.forEach(this::attempt)));
+	}
+
+	/** The failure of one job must not end the round. */
+	private static Predicate<Job> orSkip(Predicate<Job> test) {
+		return (job) -> {
+			try {
+				return test.test(job);
+			}
+			catch (RuntimeException ex) {
+				warn(job, ex);
+				return false;
+			}
+		};
+	}
+
+	private static void warn(Job job, RuntimeException ex) {
+		logger.warn("The scheduled service {} of {} has not started: {}", job.service(), job.project().name(),
+				ex.toString());
 	}
 
 	private void note(Job job, UnaryOperator<Job.Delay> change) {
@@ -153,8 +172,7 @@ final class Scheduler implements AutoCloseable {
 			this.jobs.all().filter((job) -> job.key().equals(found.key())).findFirst().ifPresent(this::run);
 		}
 		catch (RuntimeException ex) {
-			logger.warn("The scheduled service {} of {} has not started: {}", found.service(), found.project().name(),
-					ex.toString());
+			warn(found, ex);
 		}
 		finally {
 			this.turns.release(found.key());

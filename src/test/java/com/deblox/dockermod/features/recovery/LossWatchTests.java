@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -27,9 +28,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
 
 class LossWatchTests {
 
@@ -38,6 +42,28 @@ class LossWatchTests {
 	private static final NodeName A = LossScene.A;
 
 	private final LossScene scene = new LossScene();
+
+	@Test
+	void runOnceTheHostIsRecoveredHasNothingToWatchUntilItReturns() {
+		this.scene.unregister();
+		this.scene.parts.restored(SHOP, A, true, (data) -> true);
+		assertThat(this.scene.watch.run()).isTrue();
+		this.scene.bringBack();
+		assertThat(this.scene.watch.run()).isFalse();
+	}
+
+	@Test
+	@Slow
+	void watchThatRestsNoticesANewReplica() {
+		this.scene.unregister();
+		try (LossWatch watch = this.scene.watch) {
+			watch.start();
+			then(this.scene.holds).should(timeout(30_000).atLeastOnce()).isChanging("", "shop");
+			this.scene.replica("web-2", "b", "a");
+			await().atMost(Duration.ofSeconds(30))
+				.until(() -> this.scene.part().containers().stream().anyMatch(LostPart.Container::replaced));
+		}
+	}
 
 	@Test
 	void lostHostNamesItsProjectsAndTheAgeOfTheirBackups() {

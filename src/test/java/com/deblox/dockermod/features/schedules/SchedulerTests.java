@@ -180,6 +180,17 @@ class SchedulerTests {
 	}
 
 	@Test
+	void startDueWhenOneProjectFailsStartsTheJobsOfTheOthers() {
+		Map<String, Schedule> jobs = this.catalog.schedules().get(SHOP);
+		ProjectId broken = new ProjectId("blog", "bob", "home");
+		given(this.catalog.schedules())
+			.willReturn(Map.of(SHOP, jobs, broken, jobs, new ProjectId("wiki", "bob", "home"),
+					Map.of("report", new Schedule("0 3 * * *", "Nowhere/Unknown", "", false, false, 0, Map.of()))));
+		given(this.catalog.indexed(broken)).willThrow(new IllegalStateException("broken"));
+		assertThat(tick(on("home"), "1T03:00")).containsExactly("succeeded");
+	}
+
+	@Test
 	void missedRunIsBlamedOnTheHomeOfItsTime() {
 		this.runs.add(new RunRecord(new ProjectId("shop", "ann", "former"), "report", "run", 0,
 				new RunRecord.Cause("ann", 0, 0, 0), 0, "former", "1",
