@@ -188,7 +188,7 @@ final class LogNames {
 				this.present.stream().map((source) -> new DockerPath.Parameter("container", source.reference())));
 	}
 
-	/** Selects by name, which also fits replaced containers and their successors. */
+	/** Selects by name, which also fits replaced containers and their replacements. */
 	DockerPath addNamesTo(DockerPath path) {
 		return with(path.with("replaced", true), this.names.stream());
 	}

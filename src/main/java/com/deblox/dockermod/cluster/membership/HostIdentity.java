@@ -59,7 +59,7 @@ record HostIdentity(String name, String engineId, String address, long since, lo
 
 	/**
 	 * Whether this host gets a name that both want. The name of an unregistered host
-	 * stays with its successor, also if the older host comes back.
+	 * stays with the newer host, also if the older host comes back.
 	 */
 	boolean winsNameFrom(HostIdentity other) {
 		return this.since != NEVER

@@ -87,7 +87,7 @@ final class LostNodes {
 	 */
 	void inheritPoolState(NodeRecord own) {
 		for (NodeRecord former : this.nodes.records()) {
-			if (this.nodes.isLost(former) && isSuccessor(own, former) && own.host().equals(former.host())) {
+			if (this.nodes.isLost(former) && isRenameOf(own, former) && own.host().equals(former.host())) {
 				this.pool.rename(former.name(), own.name());
 			}
 		}
@@ -110,7 +110,7 @@ final class LostNodes {
 	 */
 	private boolean isRenamed(NodeRecord node) {
 		return this.nodes.isLost(node)
-				&& hasSuccessor(node, (other) -> node.isRemembered() || other.host().equals(node.host()));
+				&& hasNewName(node, (other) -> node.isRemembered() || other.host().equals(node.host()));
 	}
 
 	/**
@@ -119,20 +119,20 @@ final class LostNodes {
 	 */
 	private boolean isGoneForGood(NodeRecord node) {
 		Node known = this.nodes.find(node.name());
-		return (known != null && !known.registered()) || hasSuccessor(node, (other) -> true);
+		return (known != null && !known.registered()) || hasNewName(node, (other) -> true);
 	}
 
 	/**
 	 * Whether a node with another name has the daemon. A record with the same name is the
 	 * node itself, which returned after this record was read.
 	 */
-	private boolean hasSuccessor(NodeRecord node, Predicate<NodeRecord> condition) {
+	private boolean hasNewName(NodeRecord node, Predicate<NodeRecord> condition) {
 		return this.records.values()
 			.stream()
-			.anyMatch((other) -> isSuccessor(other, node) && !this.nodes.isLost(other) && condition.test(other));
+			.anyMatch((other) -> isRenameOf(other, node) && !this.nodes.isLost(other) && condition.test(other));
 	}
 
-	private static boolean isSuccessor(NodeRecord node, NodeRecord former) {
+	private static boolean isRenameOf(NodeRecord node, NodeRecord former) {
 		String engine = former.engineId();
 		return engine != null && engine.equals(node.engineId()) && !node.name().equals(former.name());
 	}

@@ -56,9 +56,9 @@ public final class ComposeImage {
 	}
 
 	/**
-	 * Writes the label into the spec of a container's successor, in the form that its
+	 * Writes the label into the spec of a container's replacement, in the form that its
 	 * compose has chosen. A label that names another image than the container's stays.
-	 * @param image the image of the successor
+	 * @param image the image of the replacement
 	 * @param client the client of a host that has this image
 	 */
 	public static void follow(ContainerDetails old, ObjectNode spec, ImageDetails image, EngineClient client) {

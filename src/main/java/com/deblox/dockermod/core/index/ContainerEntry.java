@@ -160,7 +160,9 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 				: new NodeName(home);
 	}
 
-	/** Corrects the labels for a successor, whose home may have a new name or an heir. */
+	/**
+	 * Corrects the labels for a replacement, whose home may have a new name or an heir.
+	 */
 	public void writeHome(ObjectNode labels) {
 		if (labels.has(Labels.HOME)) {
 			labels.put(Labels.HOME, home().value());

@@ -52,7 +52,7 @@ public final class HomeFilter implements EngineFilter {
 			old.writeHome(labels);
 		}
 		if (old.isCloned()) {
-			// or the new container would count as the successor of the original
+			// or the new container would count as the replacement of the original
 			labels.remove(Labels.LINEAGE);
 		}
 		return next

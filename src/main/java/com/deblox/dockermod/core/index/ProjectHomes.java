@@ -20,9 +20,9 @@ import com.deblox.dockermod.cluster.membership.Nodes;
  */
 public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resources) {
 
-	/** Returns the home of an indexed container, or its successor. */
+	/** Returns the home of an indexed container, or its heir. */
 	public NodeName present(ContainerEntry entry) {
-		return isKnown(entry.home()) ? entry.home() : successorOf(entry);
+		return isKnown(entry.home()) ? entry.home() : heirOf(entry);
 	}
 
 	/**
@@ -76,7 +76,7 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 				this.containers.byProject(project)
 					.stream()
 					.filter((container) -> container.home().equals(home))
-					.map(this::successorOf)
+					.map(this::heirOf)
 					.forEach(homes::add);
 			}
 		}
@@ -99,7 +99,7 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 	 * first: otherwise the project would seem to exist separately on two hosts. Else it
 	 * is one of their hosts, and one that is a home already if possible.
 	 */
-	private NodeName successorOf(ContainerEntry orphan) {
+	private NodeName heirOf(ContainerEntry orphan) {
 		NodeName heir = of(orphan);
 		if (!heir.equals(orphan.home()) && isKnown(heir)) {
 			return heir;

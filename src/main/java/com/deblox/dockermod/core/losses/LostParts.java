@@ -131,7 +131,7 @@ public final class LostParts {
 	}
 
 	/**
-	 * A successor counts before a record has it, because the host can return during a
+	 * A replacement counts before a record has it, because the host can return during a
 	 * restore.
 	 */
 	private boolean isSuperseded(@Nullable NodeName node, String id) {
@@ -140,14 +140,14 @@ public final class LostParts {
 				&& part.containers()
 					.stream()
 					.anyMatch((one) -> one.id().startsWith(id)
-							&& (one.replaced() || (!part.name().isEmpty() && hasSuccessor(part, one))));
+							&& (one.replaced() || (!part.name().isEmpty() && hasReplacement(part, one))));
 	}
 
 	/**
 	 * Whether another host has started a container with this name, or a new replica of
 	 * this service.
 	 */
-	public boolean hasSuccessor(LostPart part, LostPart.Container old) {
+	public boolean hasReplacement(LostPart part, LostPart.Container old) {
 		Set<NodeName> returning = returningWith(part);
 		return (part.name().isEmpty() ? this.containers.byName(old.name())
 				: this.containers.byProject(part.project().key()))
@@ -172,7 +172,7 @@ public final class LostParts {
 	}
 
 	/** Whether another host has a volume of this name. */
-	public boolean hasSuccessor(LostPart part, LostPart.Data data) {
+	public boolean hasReplacement(LostPart part, LostPart.Data data) {
 		Set<NodeName> returning = returningWith(part);
 		return this.resources.nodes(ResourceEntry.Kind.VOLUME, data.source())
 			.stream()
@@ -206,11 +206,11 @@ public final class LostParts {
 		boolean hasNewUsers = part.containers()
 			.stream()
 			.anyMatch((one) -> one.replaced() && data.services().contains(one.service())
-					&& (!data.missing() || hasSuccessor(part, one)));
+					&& (!data.missing() || hasReplacement(part, one)));
 		if (!data.isNamedVolume()) {
 			return hasNewUsers || (hasGoneOn && !data.missing());
 		}
-		if (hasSuccessor(part, data)) {
+		if (hasReplacement(part, data)) {
 			return hasNewUsers || !data.missing();
 		}
 		// an external volume can have further users

@@ -72,7 +72,7 @@ record OriginalFinder(ContainerIndex index) {
 					&& container.project().equals(order.project()) && order.caller().owns(container.owner()));
 	}
 
-	/** Ensures that a removed container has only one successor. */
+	/** Ensures that a removed container has only one replacement. */
 	void settle(CreateOrder order) {
 		ContainerEntry removed = (order.asked() != null) ? findRemoved(order) : null;
 		if (removed != null) {

@@ -44,7 +44,7 @@ record Predecessor(CreateOrder order, LocalityFilter.Index index, PlacementPrope
 	}
 
 	/**
-	 * Whether a container outside the home node is gone, and its successor would reach
+	 * Whether a container outside the home node is gone, and its replacement would reach
 	 * nobody there, or miss the files of the home.
 	 */
 	private boolean isOutdated(ContainerEntry old) {

@@ -21,6 +21,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
+import org.apache.catalina.Service;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +113,7 @@ record ProjectAffinity(@Nullable NodeName home, @Nullable ContainerEntry replace
 	}
 
 	/**
-	 * Lists the replicas by their numbers. A successor counts once the old one has lost
+	 * Lists the replicas by their numbers. A replacement counts once the old one has lost
 	 * its name.
 	 */
 	private static List<ContainerEntry> replicasOf(SpreadStrategy.Service service, ContainerIndex containers) {

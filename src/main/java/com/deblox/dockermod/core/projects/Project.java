@@ -125,8 +125,8 @@ public record Project(List<ContainerDetails> containers) {
 	}
 
 	/**
-	 * Names each container that ran, and whose successor or itself does not run now. Init
-	 * services and one-off commands may have ended.
+	 * Names each container that ran, and whose replacement or itself does not run now.
+	 * Init services and one-off commands may have ended.
 	 * @param now inspects what has the name of a container now, or returns {@code null}
 	 */
 	public List<String> findStopped(Function<ContainerDetails, @Nullable ContainerDetails> now) {

@@ -57,7 +57,7 @@ public final class Retirement {
 
 	/**
 	 * For the containers of any host.
-	 * @param neighbours lists the containers among which a successor can be
+	 * @param neighbours lists the containers among which a replacement can be
 	 */
 	public Retirement(EngineClient client, Supplier<List<ContainerSummary>> neighbours, Crash crash) {
 		this.client = client;
@@ -182,7 +182,7 @@ public final class Retirement {
 		}
 	}
 
-	/** Refuses while a successor runs, because both could write to the same data. */
+	/** Refuses while a replacement runs, because both could write to the same data. */
 	private void checkAlone(ContainerDetails old) {
 		for (ContainerSummary row : this.neighbours.get()) {
 			ContainerDetails other = (!row.id().equals(old.id()) && hasPlaceOf(row, old)) ? this.client.find(row.id())
@@ -205,8 +205,8 @@ public final class Retirement {
 	}
 
 	/**
-	 * Removes a retired container. Its anonymous volumes stay for its successor, and its
-	 * host keeps its log.
+	 * Removes a retired container. Its anonymous volumes stay for its replacement, and
+	 * its host keeps its log.
 	 */
 	public void discard(String id) {
 		this.client.removeKeepingLog(id);

@@ -65,20 +65,21 @@ public final class Sharing {
 
 	/**
 	 * Returns the fields of a host configuration with which a container uses the
-	 * successors of others.
-	 * @param successors the new ids by the old ones
+	 * replacements of others.
+	 * @param replacements the new ids by the old ones
 	 */
-	public static ObjectNode redirect(ContainerDetails container, Map<String, String> successors) {
+	public static ObjectNode redirect(ContainerDetails container, Map<String, String> replacements) {
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		for (String mode : MODES) {
-			String successor = successors.get(container.hostConfig().path(mode).asString("").replace(OF_CONTAINER, ""));
-			if (successor != null) {
-				fields.put(mode, OF_CONTAINER + successor);
+			String replacement = replacements
+				.get(container.hostConfig().path(mode).asString("").replace(OF_CONTAINER, ""));
+			if (replacement != null) {
+				fields.put(mode, OF_CONTAINER + replacement);
 			}
 		}
 		for (JsonNode from : container.hostConfig().path(VOLUMES_FROM)) {
 			String reference = from.asString("").split(":", 2)[0];
-			String now = successors.entrySet()
+			String now = replacements.entrySet()
 				.stream()
 				.filter((ids) -> reference.length() >= DockerFormat.SHORT_ID && ids.getKey().startsWith(reference))
 				.map(Map.Entry::getValue)

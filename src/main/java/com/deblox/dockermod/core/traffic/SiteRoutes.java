@@ -17,10 +17,10 @@ public interface SiteRoutes {
 	/**
 	 * Notes the ingress hosts that pass requests to containers, before these stop.
 	 */
-	Arrival expectSuccessors(List<? extends ContainerView> containers);
+	Arrival expectReplacements(List<? extends ContainerView> containers);
 
 	/**
-	 * Refuses containers whose successors a running proxy would not learn of.
+	 * Refuses containers whose replacements a running proxy would not learn of.
 	 * @throws DaemonError with the reason
 	 */
 	void checkReplaceable(List<? extends ContainerView> containers);

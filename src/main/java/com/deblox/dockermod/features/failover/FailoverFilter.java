@@ -155,7 +155,7 @@ public final class FailoverFilter implements EngineFilter {
 			throw new DaemonError(ErrorCode.CONFLICT.status(), "This copy of " + container.name()
 					+ " is outdated, and its node is about to remove it: use the name instead of the id");
 		}
-		services.takeover().checkSuccessors(container.label().lineage());
+		services.takeover().checkReplacements(container.label().lineage());
 		services.admission().keepFiles(container);
 		services.guarded().acquire(container.label(), false);
 		EngineResponse response = start.get();

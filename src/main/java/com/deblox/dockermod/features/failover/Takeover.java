@@ -98,7 +98,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			throw conflict("Another host has taken " + old.name() + " meanwhile, or somebody has removed it");
 		}
 		Nodes nodes = this.witnesses.nodes();
-		checkSuccessors(old.lineage());
+		checkReplacements(old.lineage());
 		if (!old.host().equals(nodes.self()) && nodes.member(old.host()) != null) {
 			throw conflict(old.node() + " is back, and keeps " + old.name());
 		}
@@ -117,17 +117,17 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	 * copy has another lineage.
 	 * @throws EngineException if the new copy runs
 	 */
-	void checkSuccessors(String lineage) {
+	void checkReplacements(String lineage) {
 		CopyRecords copies = this.local.copies();
-		for (CopyRecord successor : copies.living()
+		for (CopyRecord replacement : copies.living()
 			.filter((copy) -> lineage.equals(copy.label().previous()))
 			.toList()) {
-			if (this.witnesses.nodes().member(successor.host()) == null) {
-				copies.put(successor.forgotten(copies.now()));
+			if (this.witnesses.nodes().member(replacement.host()) == null) {
+				copies.put(replacement.forgotten(copies.now()));
 			}
-			else if (successor.runs() && !successor.host().equals(this.local.self())) {
-				throw conflict(
-						successor.name() + " has moved, and runs on " + successor.node() + ": remove this old copy");
+			else if (replacement.runs() && !replacement.host().equals(this.local.self())) {
+				throw conflict(replacement.name() + " has moved, and runs on " + replacement.node()
+						+ ": remove this old copy");
 			}
 		}
 	}

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 record SiteTraffic(IngressStore store, Sites sites, Duration patience) implements SiteRoutes {
 
 	@Override
-	public Arrival expectSuccessors(List<? extends ContainerView> containers) {
+	public Arrival expectReplacements(List<? extends ContainerView> containers) {
 		List<String> old = runningIds(containers);
 		List<String> hosts = this.sites.serving()
 			.filter((report) -> report.reached() != null && !report.misses(old))

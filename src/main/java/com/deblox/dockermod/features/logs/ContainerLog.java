@@ -67,7 +67,7 @@ final class ContainerLog {
 	private boolean isKept;
 
 	/**
-	 * Whether a successor may yet start; {@code null} if the client reads no replaced
+	 * Whether a replacement may yet start; {@code null} if the client reads no replaced
 	 * containers.
 	 */
 	private @Nullable BooleanSupplier isChanging;
@@ -119,7 +119,7 @@ final class ContainerLog {
 		boolean hasTold = false;
 		for (int checks = 0; !this.call.isClosed() && state != null && !RUNNING.contains(state); checks++) {
 			// a restart takes a moment, and so does the news of a change's last start
-			checks = awaitsSuccessor() ? 0 : checks;
+			checks = awaitsReplacement() ? 0 : checks;
 			if (checks >= 2 && !hasTold && !state.equals("restarting")) {
 				hasTold = true;
 				tell(this.container.name() + " does not run: its log goes on when it starts", state);
@@ -129,7 +129,7 @@ final class ContainerLog {
 		}
 	}
 
-	private boolean awaitsSuccessor() {
+	private boolean awaitsReplacement() {
 		return this.query.follow() && this.isChanging != null && this.isChanging.getAsBoolean();
 	}
 
@@ -234,13 +234,13 @@ final class ContainerLog {
 
 	/**
 	 * Reads the rest. A client may end with its last container, so it learns of the
-	 * successors first.
+	 * replacements first.
 	 */
 	private void finishRemoved(boolean follow) throws InterruptedException {
 		this.isKept = true;
 		read(follow);
 		this.feed.live();
-		while (awaitsSuccessor()) {
+		while (awaitsReplacement()) {
 			Thread.sleep(this.source.times().shortest());
 		}
 		tell(this.container.name() + " was removed", "removed");

@@ -66,7 +66,7 @@ final class LiveLogs {
 	/**
 	 * Starts reading logs.
 	 * @param withReplaced whether to add the logs of replaced containers, and to follow
-	 * their successors
+	 * their replacements
 	 * @param toWebUi whether the client is the web UI, which may skip lines when there
 	 * are too many, and learns in the lines which containers are missing
 	 * @param matches receives the ids of the containers that a search has found

@@ -56,7 +56,7 @@ class LogsController {
 	 * @param container ids, names, or {@code node/name}
 	 * @param project compose projects, or {@code project/service}
 	 * @param q a search for containers instead
-	 * @param replaced whether to add replaced containers and their successors
+	 * @param replaced whether to add replaced containers and their replacements
 	 * @param since the time of the first line
 	 * @param until the time of the last line
 	 * @param search a text or a regular expression to find in the logs

@@ -73,8 +73,8 @@ final class MergedLogs implements JsonLines {
 
 	/**
 	 * Adds the log of a container that exists.
-	 * @param isChanging whether a successor may yet start, or {@code null} if the client
-	 * reads no replaced containers
+	 * @param isChanging whether a replacement may yet start, or {@code null} if the
+	 * client reads no replaced containers
 	 */
 	void add(StreamedContainer container, @Nullable BooleanSupplier isChanging) {
 		if (isChanging != null) {

@@ -50,7 +50,7 @@ final class Successions {
 
 	/**
 	 * Whether a deploy, an update or a move may still start this container, or a
-	 * successor.
+	 * replacement.
 	 */
 	boolean isChanging(ContainerEntry container) {
 		String owner = ProjectName.ownerOfLabel(container.owner());

@@ -123,7 +123,7 @@ final class Move {
 		now.containers()
 			.stream()
 			.filter((one) -> routes.findLocalSite(List.of(one)).isEmpty())
-			.forEach((one) -> this.arrivals.put(one.name(), routes.expectSuccessors(List.of(one))));
+			.forEach((one) -> this.arrivals.put(one.name(), routes.expectReplacements(List.of(one))));
 		this.startsFirst = plan.startsFirst();
 		this.mayBeStopping = !plan.startsFirst();
 		if (plan.startsFirst()) {

@@ -114,7 +114,7 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 		}
 		List<String> used = part.data()
 			.stream()
-			.filter((data) -> part.setAside().contains(data.source()) && this.parts.hasSuccessor(part, data)
+			.filter((data) -> part.setAside().contains(data.source()) && this.parts.hasReplacement(part, data)
 					&& isInUse(data.source(), host))
 			.map((data) -> host + "/" + data.source())
 			.toList();
@@ -139,7 +139,7 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 			.stream()
 			.filter((source) -> source.startsWith("/") || (this.resources.volume(source, host) != null && part.data()
 				.stream()
-				.noneMatch((data) -> data.source().equals(source) && !this.parts.hasSuccessor(part, data))))
+				.noneMatch((data) -> data.source().equals(source) && !this.parts.hasReplacement(part, data))))
 			.map((source) -> source.startsWith("/") ? source + " on " + host : "the volume " + host + "/" + source)
 			.toList();
 		String end = part.setAside().stream().anyMatch((source) -> source.startsWith("/"))

@@ -103,7 +103,7 @@ public final class LossReport {
 					.toList(),
 				part.containers()
 					.stream()
-					.filter((one) -> one.ran() && !one.replaced() && !this.parts.hasSuccessor(part, one))
+					.filter((one) -> one.ran() && !one.replaced() && !this.parts.hasReplacement(part, one))
 					.map(LostPart.Container::service)
 					.distinct()
 					.sorted()

@@ -84,7 +84,7 @@ final class LossWatch implements AutoCloseable {
 		this.parts.open()
 			.filter((part) -> !this.holds.isChanging(part.owner(), part.name()))
 			.toList()
-			.forEach((part) -> this.parts.observe(part, withSuccessors(part)));
+			.forEach((part) -> this.parts.observe(part, withReplacements(part)));
 		this.own.run();
 		return this.ofLost.isEmpty() && this.parts.open().noneMatch(this::isUnsettled);
 	}
@@ -124,8 +124,8 @@ final class LossWatch implements AutoCloseable {
 		this.ofLost.remove(name);
 	}
 
-	private LostPart withSuccessors(LostPart part) {
-		LostPart next = part.replacing((one) -> this.parts.hasSuccessor(part, one));
+	private LostPart withReplacements(LostPart part) {
+		LostPart next = part.replacing((one) -> this.parts.hasReplacement(part, one));
 		boolean hasGoneOn = next.containers().isEmpty() ? hasJobsElsewhere(part)
 				: next.containers().stream().allMatch(LostPart.Container::replaced);
 		return (hasGoneOn && !part.name().isEmpty()) ? next.in(LostPart.State.REPLACED) : next;

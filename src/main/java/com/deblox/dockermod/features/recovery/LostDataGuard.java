@@ -32,8 +32,9 @@ import com.deblox.dockermod.core.placement.Locations;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
-import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Refuses what would start a service without the data that was lost with a host. A deploy
@@ -117,7 +118,7 @@ public record LostDataGuard(LostParts parts, Holds holds, Locations locations,
 					&& part.missing()
 						.stream()
 						.anyMatch((data) -> data.isNamedVolume() && volumes.contains(data.source())
-								&& !this.parts.hasSuccessor(part, data)));
+								&& !this.parts.hasReplacement(part, data)));
 		Stream.concat(own, borrowed).findFirst().ifPresent((part) -> {
 			throw new EngineException(ErrorCode.CONFLICT, null, LostParts.explain(part));
 		});

@@ -77,7 +77,7 @@ final class Recreation {
 		}
 		this.lifecycle.routes().checkReplaceable(group);
 		Map<String, SiteRoutes.Arrival> arrivals = new HashMap<>();
-		group.forEach((one) -> arrivals.put(one.id(), this.lifecycle.routes().expectSuccessors(List.of(one))));
+		group.forEach((one) -> arrivals.put(one.id(), this.lifecycle.routes().expectReplacements(List.of(one))));
 		Replacement replacement = new Replacement(this.client, old, change);
 		List<Pair> pairs = new ArrayList<>(
 				List.of(replacement.create(old.isRunningOrRestarting(), tied.stream().map(DockerObject::id).toList())));

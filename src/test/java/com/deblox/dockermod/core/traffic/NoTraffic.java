@@ -29,7 +29,7 @@ public class NoTraffic implements Traffic, SiteRoutes {
 	}
 
 	@Override
-	public Arrival expectSuccessors(List<? extends ContainerView> containers) {
+	public Arrival expectReplacements(List<? extends ContainerView> containers) {
 		return Arrival.NONE;
 	}
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
+import com.deblox.dockermod.features.leases.Guard;
 import com.deblox.dockermod.frontends.api.ServedApi;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -239,8 +240,8 @@ class SitesTests extends ServedApi {
 		willReturn(container("new", SHOP)).given(client).inspect("new");
 		willReturn(container("plain", "")).given(client).inspect("plain");
 		reach(true, "old");
-		traffic.expectSuccessors(List.of(container("broken", SHOP))).await(List.of("new"), client);
-		SiteRoutes.Arrival arrival = traffic.expectSuccessors(List.of(container("old", SHOP)));
+		traffic.expectReplacements(List.of(container("broken", SHOP))).await(List.of("new"), client);
+		SiteRoutes.Arrival arrival = traffic.expectReplacements(List.of(container("old", SHOP)));
 		assertThatThrownBy(() -> arrival.await(List.of("new"), client)).hasMessageContaining("node1 cannot connect");
 		arrival.await(List.of("plain"), client);
 		reach(true, "new");

@@ -75,8 +75,8 @@ public record HistoryImages(DeployHistory history, DeployImages images, ImageInd
 				removal().usersOf(image)
 					.map(Deploy::project)
 					.findFirst()
-					.ifPresent((heir) -> this.history.setPulled(heir,
-							Stream.concat(this.history.pulled(heir).stream(), Stream.of(image)).toList()));
+					.ifPresent((user) -> this.history.setPulled(user,
+							Stream.concat(this.history.pulled(user).stream(), Stream.of(image)).toList()));
 			}
 		}
 	}

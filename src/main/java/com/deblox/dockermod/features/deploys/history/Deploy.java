@@ -348,7 +348,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 *
 	 * @param runs whether a rollback has to make it run
 	 * @param policy its restart policy
-	 * @param overlaps whether it may run beside its successor
+	 * @param overlaps whether it may run beside its replacement
 	 * @param unwell whether it kept restarting, or failed its health check. Older nodes
 	 * do not write it
 	 */

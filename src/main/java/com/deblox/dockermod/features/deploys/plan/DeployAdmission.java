@@ -76,7 +76,8 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 			.toList();
 		Function<Stream<DeployStep>, Set<String>> ids = (
 				steps) -> steps.map(replicas).flatMap(List::stream).map(DockerObject::id).collect(Collectors.toSet());
-		// the replicas of an unavailable host still count, and their successors get their
+		// the replicas of an unavailable host still count, and their replacements get
+		// their
 		// room
 		this.usage.findExcess(owner, ids.apply(changing.stream()), with.apply(0))
 			.or(() -> this.usage.findExcessOf(owner,
@@ -92,7 +93,7 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 				throw new EngineException(ErrorCode.FORBIDDEN, null, excess);
 			});
 		Set<String> dropped = ids.apply(changing.stream().filter((step) -> step.is(Action.REMOVE)));
-		// a dropped service outlasts its successor's start only if all has room
+		// a dropped service outlasts its replacement's start only if all has room
 		List<DeployStep> fitted = (dropped.isEmpty()
 				|| this.usage.findExcess(owner, Set.of(), with.apply(Integer.MAX_VALUE)).isEmpty())
 						? plan

@@ -23,7 +23,7 @@ import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 
 /**
- * Retires the old containers of a rollout: gives their names to their successors, and
+ * Retires the old containers of a rollout: gives their names to their replacements, and
  * stops them once they get no new requests. Thread-safe.
  */
 final class OldReplicas {
@@ -53,15 +53,15 @@ final class OldReplicas {
 		this.progress = progress;
 	}
 
-	/** Retires containers whose successors, if any, have not started yet. */
-	void retire(List<ContainerDetails> containers, List<ReplicaGate.Created> successors) {
-		stop(rename(containers, successors), this.traffic::withoutReplicas);
+	/** Retires containers whose replacements, if any, have not started yet. */
+	void retire(List<ContainerDetails> containers, List<ReplicaGate.Created> replacements) {
+		stop(rename(containers, replacements), this.traffic::withoutReplicas);
 	}
 
-	/** Retires replicas of one service whose successors serve already. */
-	void handOver(List<ContainerDetails> replicas, List<ReplicaGate.Created> successors) {
+	/** Retires replicas of one service whose replacements serve already. */
+	void handOver(List<ContainerDetails> replicas, List<ReplicaGate.Created> replacements) {
 		// a stuck one serves to the end, because a rollback could not start it again
-		stopServing(rename(replicas, successors).stream().filter((one) -> !this.stuck.containsKey(one.id())).toList(),
+		stopServing(rename(replicas, replacements).stream().filter((one) -> !this.stuck.containsKey(one.id())).toList(),
 				replicas.getFirst().label(Labels.SERVICE));
 	}
 
@@ -79,8 +79,8 @@ final class OldReplicas {
 					+ hostsOf(one).filter(this.state::isFull).findFirst().map(NodeName::value).orElse("its host")
 					+ " has a full disk");
 			this.unnamed.stream()
-				.filter((successor) -> one.equals(successor.old()))
-				.forEach((successor) -> client.rename(successor.id(), successor.name()));
+				.filter((replacement) -> one.equals(replacement.old()))
+				.forEach((replacement) -> client.rename(replacement.id(), replacement.name()));
 		}
 	}
 
@@ -109,7 +109,7 @@ final class OldReplicas {
 	 * retired name.
 	 * @return the containers that were not retired before
 	 */
-	private List<ContainerDetails> rename(List<ContainerDetails> containers, List<ReplicaGate.Created> successors) {
+	private List<ContainerDetails> rename(List<ContainerDetails> containers, List<ReplicaGate.Created> replacements) {
 		this.state.checkWanted();
 		EngineClient client = this.state.client();
 		Set<String> retired = this.state.retired();
@@ -126,7 +126,7 @@ final class OldReplicas {
 				this.stuck.put(one.id(), one);
 			}
 		});
-		Concurrently.forEach(successors, (one) -> {
+		Concurrently.forEach(replacements, (one) -> {
 			if (one.old() != null && this.stuck.containsKey(one.old().id())) {
 				this.unnamed.add(one);
 			}

@@ -43,8 +43,8 @@ final class RolloutSites {
 		this.routes = routes;
 	}
 
-	SiteRoutes.Arrival expectSuccessors(String service) {
-		return this.routes.expectSuccessors(this.state.replicas(service));
+	SiteRoutes.Arrival expectReplacements(String service) {
+		return this.routes.expectReplacements(this.state.replicas(service));
 	}
 
 	void awaitRequests(SiteRoutes.Arrival arrival, String service, List<String> ids) {
@@ -67,25 +67,25 @@ final class RolloutSites {
 		if (replicas.isEmpty()) {
 			return;
 		}
-		List<String> successors = this.model.services()
+		List<String> replacements = this.model.services()
 			.keySet()
 			.stream()
 			.filter((name) -> this.routes.covers(this.model.entry("services", name).path("labels"),
 					replicas.getFirst().labels()))
 			.toList();
-		if (successors.isEmpty()) {
+		if (replacements.isEmpty()) {
 			return;
 		}
 		if (!step.limited() && replicas.stream().noneMatch(RolloutSites::holdsAnything)
-				&& successors.stream().allMatch(this::mayOverlap)) {
-			this.dropped.add(new Dropped(replicas, successors, expectSuccessors(step.service())));
+				&& replacements.stream().allMatch(this::mayOverlap)) {
+			this.dropped.add(new Dropped(replicas, replacements, expectReplacements(step.service())));
 		}
-		else if (successors.stream().allMatch(this::exists)) {
+		else if (replacements.stream().allMatch(this::exists)) {
 			this.old.handOver(replicas, List.of());
 		}
 	}
 
-	/** A new successor may if it would also start first with the old name. */
+	/** A new replacement may if it would also start first with the old name. */
 	private boolean mayOverlap(String name) {
 		ComposeService service = this.model.service(name);
 		return exists(name) || (!service.has("container_name")
@@ -109,15 +109,15 @@ final class RolloutSites {
 	}
 
 	/**
-	 * Stops the replicas of the dropped services once their successors get requests.
+	 * Stops the replicas of the dropped services once their replacements get requests.
 	 * @param created the ids of the new containers of all services
 	 */
 	void handOver(Collection<String> created) {
 		for (Dropped site : this.dropped) {
-			site.successors()
-				.forEach((successor) -> awaitRequests(site.arrival(), successor,
+			site.replacements()
+				.forEach((replacement) -> awaitRequests(site.arrival(), replacement,
 						created.stream()
-							.filter((id) -> this.state.client().inspect(id).label(Labels.SERVICE).equals(successor))
+							.filter((id) -> this.state.client().inspect(id).label(Labels.SERVICE).equals(replacement))
 							.toList()));
 			this.old.handOver(site.replicas(), List.of());
 		}
@@ -125,9 +125,9 @@ final class RolloutSites {
 
 	/**
 	 * A dropped service whose address another service takes. Other dropped services stop
-	 * first, but this one serves until its successor does.
+	 * first, but this one serves until its replacement does.
 	 */
-	private record Dropped(List<ContainerDetails> replicas, List<String> successors, SiteRoutes.Arrival arrival) {
+	private record Dropped(List<ContainerDetails> replicas, List<String> replacements, SiteRoutes.Arrival arrival) {
 	}
 
 }

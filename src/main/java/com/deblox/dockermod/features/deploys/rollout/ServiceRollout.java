@@ -104,7 +104,7 @@ final class ServiceRollout {
 		if (this.step.is(Action.KEEP, Action.WAIT)) {
 			return;
 		}
-		this.arrival = this.sites.expectSuccessors(this.name);
+		this.arrival = this.sites.expectReplacements(this.name);
 		Set<Integer> numbers = new HashSet<>();
 		List<ContainerDetails> staying = all.stream()
 			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(RolloutState.numberOf(one)))
@@ -144,9 +144,9 @@ final class ServiceRollout {
 			isFirst = false;
 			List<ReplicaGate.Created> created = create(group.stream()
 				.map((one) -> new ReplicaGate.Slot(Math.max(1, RolloutState.numberOf(one)), one, !startsFirst))
-				.toList(), (successors) -> {
+				.toList(), (replacements) -> {
 					if (!startsFirst) {
-						this.old.retire(group, successors);
+						this.old.retire(group, replacements);
 					}
 				});
 			if (this.run.leavesStopped(this.name)) {
@@ -195,7 +195,7 @@ final class ServiceRollout {
 	}
 
 	/**
-	 * A wait accepts the exit code 0, but the successor of a working replica must run.
+	 * A wait accepts the exit code 0, but the replacement of a working replica must run.
 	 */
 	private void checkProbations() {
 		watch(this.proved.stream().filter((one) -> this.state.isOnProbation(one.id())).toList(), Duration.ZERO);
