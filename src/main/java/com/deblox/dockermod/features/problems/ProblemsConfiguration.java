@@ -31,6 +31,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
@@ -41,7 +42,8 @@ import org.springframework.core.env.Environment;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(WebhookProperties.class)
-@Import({ ProblemsController.class, WebhookController.class, FailedStarts.class, ProblemsCheck.class })
+@Import({ ProblemsController.class, WebhookController.class, FailedStarts.class, ContainerFailures.class,
+		ProblemsCheck.class })
 class ProblemsConfiguration {
 
 	@Bean

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.schedules;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,16 +26,20 @@ import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.NextRuns;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
+import com.deblox.dockermod.features.problems.ContainerFailures;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled services of all projects. It answers from memory, on any node. */
 record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords records, Nodes nodes,
-		Clock clock) implements NextRuns, ProblemSource {
+		ContainerFailures failures, Clock clock) implements NextRuns, ProblemSource {
 
 	/** Docker gives this code to the containers that it finds dead when it starts. */
 	private static final int LOST_EXIT_CODE = 255;
+
+	/** In this time, the node of a container has reported its crash. */
+	private static final Duration REPORTING = Duration.ofSeconds(15);
 
 	Stream<Job> all() {
 		return this.catalog.schedules()
@@ -61,14 +66,26 @@ record Jobs(ProjectDirectory directory, ProjectCatalog catalog, RunRecords recor
 	}
 
 	/**
-	 * Whether a stopped project has ended with its host or its Docker, for all that is
-	 * known, and not by somebody's wish.
+	 * Whether a stopped project has crashed, or ended with its host or its Docker, for
+	 * all that is known, and not by somebody's wish.
 	 */
 	boolean isInterrupted(Job job) {
 		Instant upSince = findUpSince(job.project());
 		boolean wasDown = upSince != null && job.next().filter(upSince.plus(Scheduler.SETTLING)::isAfter).isPresent();
-		return job.findLast().filter((run) -> run.state() == RunRecord.State.PAUSED).isEmpty()
-				&& replicasOf(job).anyMatch((replica) -> wasDown || Objects.equals(replica.exitCode(), LOST_EXIT_CODE));
+		return hasCrashed(job)
+				|| (job.findLast().filter((run) -> run.state() == RunRecord.State.PAUSED).isEmpty() && replicasOf(job)
+					.anyMatch((replica) -> wasDown || Objects.equals(replica.exitCode(), LOST_EXIT_CODE)));
+	}
+
+	/** The replicas that have ended last decide. A stop can have any exit code. */
+	private boolean hasCrashed(Job job) {
+		long last = replicasOf(job).mapToLong(ContainerEntry::since).max().orElse(0);
+		boolean isFresh = Duration.between(Instant.ofEpochSecond(last), this.clock.instant())
+			.abs()
+			.compareTo(REPORTING) < 0;
+		return replicasOf(job).filter((replica) -> replica.since() == last)
+			.anyMatch((replica) -> this.failures.hasFailed(replica)
+					|| (isFresh && Objects.requireNonNullElse(replica.exitCode(), 0) != 0));
 	}
 
 	/** Names what a run would have to wait for, as in {@code db to be healthy}. */

@@ -79,6 +79,26 @@ class JobNeedsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
+	void dueRunWaitsForAReplicaThatHasCrashed() throws IOException {
+		this.shop.write("compose.yaml",
+				"""
+						services:
+						  web: {image: busybox, command: [sh, -c, 'until rm /crash; do sleep 1; done; exit 1'], stop_signal: SIGKILL}
+						  report: {image: busybox, labels: {dockermod.schedule: '* * * * *'}}
+						""");
+		this.shop.deploy();
+		DeployLab.docker("exec", "shop-web-1", "touch", "/crash");
+		await(150).untilAsserted(() -> assertThat(runs().findValuesAsString("reason"))
+			.contains("it waited in vain for the project's containers to start"));
+		List<String> before = runs().findValuesAsString("name");
+		DeployLab.docker("start", "shop-web-1");
+		await(45).untilAsserted(() -> assertThat(runs().path("runs").valueStream())
+			.anyMatch((run) -> run.path("state").asString().equals("succeeded")
+					&& !before.contains(run.path("name").asString())));
+	}
+
+	@Test
 	void backupWaitsForARunOnAnotherHost() throws IOException {
 		this.shop.write("compose.override.yaml", "services: {store: {environment: ['constraint:node==node1']}}");
 		this.shop.deploy();

@@ -24,6 +24,7 @@ import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
+import com.deblox.dockermod.features.problems.ContainerFailures;
 import com.deblox.dockermod.features.problems.Problem;
 import com.nimbusds.oauth2.sdk.id.State;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,8 @@ class SchedulerTests {
 	private final OneOffs oneOffs = mock();
 
 	private final Holds holds = mock();
+
+	private final ContainerFailures failures = mock();
 
 	private final Clock clock = mock();
 
@@ -112,7 +115,7 @@ class SchedulerTests {
 			given(node.state()).willReturn(name.equals("home") ? this.ofHome : NodeState.UP);
 			given(nodes.find(new NodeName(name))).willReturn(node);
 		}
-		return new Jobs(this.scene.directory, this.catalog, this.records, nodes, this.clock);
+		return new Jobs(this.scene.directory, this.catalog, this.records, nodes, this.failures, this.clock);
 	}
 
 	/** Each one is new, as after a restart. */
@@ -225,6 +228,35 @@ class SchedulerTests {
 		setReplica("running");
 		assertThat(tick(on("home"), "1T03:10")).containsExactly("paused");
 		assertThat(problems()).isEmpty();
+	}
+
+	private static ContainerEntry exited(String name, String time) {
+		return new ContainerEntry(name, new NodeName("home"), List.of(name), "", "exited", null, 1,
+				time(time).getEpochSecond(), Map.of(), 1, List.of(), List.of());
+	}
+
+	@Test
+	void startDueAfterACrashOfTheOnlyReplicaWaitsForItOrReportsTheRun() {
+		Scheduler scheduler = on("home");
+		setReplica("exited");
+		assertThat(tick(scheduler, "1T03:00")).containsExactly("paused");
+		given(this.catalog.indexed(SHOP)).willReturn(List.of(exited("web", "2T03:00")));
+		assertThat(tick(scheduler, "2T03:00")).as("before its node has reported it").hasSize(1);
+		given(this.failures.hasFailed(any())).willReturn(true);
+		assertThat(tick(scheduler, "2T03:05")).hasSize(1);
+		setReplica("running");
+		assertThat(tick(scheduler, "2T03:06")).containsExactly("paused", "succeeded");
+		given(this.catalog.indexed(SHOP)).willReturn(List.of(exited("web", "3T01:00")));
+		assertThat(tick(scheduler, "3T03:00", "3T04:01")).containsExactly("paused", "succeeded", "missed");
+		assertThat(problems()).contains("was missed");
+	}
+
+	@Test
+	void startDueWhenSomebodyHasStoppedTheLastReplicaPausesWhateverItsExitCode() {
+		ContainerEntry crashed = exited("worker", "1T01:00");
+		given(this.failures.hasFailed(crashed)).willReturn(true);
+		given(this.catalog.indexed(SHOP)).willReturn(List.of(crashed, exited("web", "1T02:00")));
+		assertThat(tick(on("home"), "1T03:00")).containsExactly("paused");
 	}
 
 	private void setDatabase(String state, @Nullable String health, @Nullable Integer exitCode) {
