@@ -8,24 +8,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeVolume;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
@@ -103,7 +108,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context))) {
 			slot.start(() -> {
 				endSchedules(project);
-				remove(project, UnaryOperator.identity(), context, slot.output());
+				remove(project, List.of(), context, slot.output());
 				keepRemoved(project);
 			});
 			this.history.closeFailures(project);
@@ -152,14 +157,45 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	/**
 	 * Removes the containers, the networks and the mounted files, under the caller's
 	 * hold.
+	 * @param kept the networks that stay, beside those that the tasks of others need
 	 */
-	void remove(ProjectId project, UnaryOperator<Engine> filter, RequestContext context, RunOutput progress) {
+	void remove(ProjectId project, List<String> kept, RequestContext context, RunOutput progress) {
+		List<TaskNeeds> tasks = this.places.directory()
+			.needs((other) -> !other.projectName().equals(project.projectName()));
+		Set<String> reasons = new ConcurrentSkipListSet<>();
+		UnaryOperator<Engine> filter = hidingNetworks((network) -> {
+			if (kept.contains(network.name())) {
+				return true;
+			}
+			Optional<TaskNeeds> user = tasks.stream()
+				.filter((task) -> task.needsNetwork(network.name(), network.owner()))
+				.findFirst();
+			user.ifPresent((task) -> reasons
+				.add("The network " + network.name() + " stays, because " + task.explain(context.caller()) + "."));
+			return user.isPresent();
+		});
 		stopOneOffs(project, context, progress);
 		this.compose
 			.call(new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
 					Map.of(), ""), context.caller(), filter, progress::print);
+		reasons.forEach(progress::print);
 		this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
 		this.files.unmount(project);
+	}
+
+	/** Compose would remove each network in which no container runs. */
+	private static UnaryOperator<Engine> hidingNetworks(Predicate<NetworkDetails> stays) {
+		return (next) -> (request) -> {
+			EngineResponse response = next.execute(request);
+			if (response.isError() || !request.path().segments().equals(List.of("networks"))) {
+				return response;
+			}
+			return EngineResponse.json(response.node(),
+					DockerFormat.readLeniently(response.takeBody())
+						.valueStream()
+						.filter((network) -> !stays.test(new NetworkDetails(network)))
+						.toList());
+		};
 	}
 
 	/**

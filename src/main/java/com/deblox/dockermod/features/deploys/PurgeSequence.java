@@ -3,20 +3,15 @@ package com.deblox.dockermod.features.deploys;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
@@ -67,7 +62,8 @@ record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces
 	private void remove(PurgePlan plan, RequestContext context, RunOutput progress) {
 		try {
 			plan.records().forEach(this.projects::endSchedules);
-			this.projects.remove(plan.project(), sparingNetworks(plan), context, progress);
+			this.projects.remove(plan.project(), plan.kept(Kind.NETWORK).map(PurgePlan.Item::name).toList(), context,
+					progress);
 			plan.records().forEach(this.projects::keepRemoved);
 			// compose overlooks some one-off containers, and unregistered hosts
 			plan.removed(Kind.CONTAINER)
@@ -84,22 +80,6 @@ record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces
 			throw DeployFailure.partial(ex.getMessage() + "\nThe project " + plan.project().name()
 					+ " is only partly removed: fix that, and purge it again.", List.of());
 		}
-	}
-
-	/** Compose would remove a network in which only stopped containers of others are. */
-	private static UnaryOperator<Engine> sparingNetworks(PurgePlan plan) {
-		List<String> kept = plan.kept(Kind.NETWORK).map(PurgePlan.Item::name).toList();
-		return (next) -> (request) -> {
-			EngineResponse response = next.execute(request);
-			if (kept.isEmpty() || response.isError() || !request.path().segments().equals(List.of("networks"))) {
-				return response;
-			}
-			return EngineResponse.json(response.node(),
-					DockerFormat.readLeniently(response.takeBody())
-						.valueStream()
-						.filter((network) -> !kept.contains(new NetworkDetails(network).name()))
-						.toList());
-		};
 	}
 
 	/** The plan has checked the owner. An anonymous volume has none. */

@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.deploys;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -136,7 +135,7 @@ record RestoreSequence(DeployPreparation preparation, DeployChecks checks, Journ
 		if (isNew(run) && !failure.isPartial()) {
 			try {
 				// its networks would tie the next attempt to this host
-				this.projects.remove(run.project(), UnaryOperator.identity(), run.context(), run.progress());
+				this.projects.remove(run.project(), List.of(), run.context(), run.progress());
 			}
 			catch (EngineException ex) {
 				return DeployFailure.partial(failure.getMessage() + "\nIts networks stay: " + ex.getMessage(),

@@ -131,6 +131,27 @@ class JobNeedsLabTests extends LabTests {
 	}
 
 	@Test
+	void removalKeepsTheNetworkThatAnotherProjectsJobNeeds() throws IOException {
+		this.shop.write("compose.yaml", "services: {web: {image: busybox, command: sleep 1000, stop_signal: SIGKILL}}");
+		this.shop.deploy();
+		DeployLab reports = new DeployLab(this.shop.folder().resolveSibling("reports"), node1);
+		reports.write("compose.yaml", """
+				services: {count: {image: busybox, labels: {dockermod.schedule: '@yearly'}}}
+				networks: {default: {name: shop_default, external: true}}
+				""");
+		try {
+			reports.deploy();
+			assertThat(this.shop.run("projects", "remove", "shop")).contains("The network shop_default stays");
+			assertThat(reports.run("run", "-p", "reports", "count", "echo", "counted")).contains("counted");
+		}
+		finally {
+			Dockermod.run(node1, "projects", "purge", "reports", "--yes");
+		}
+		this.shop.run("projects", "remove", "shop");
+		assertThat(DeployLab.docker("network", "ls")).doesNotContain("shop_default");
+	}
+
+	@Test
 	void oneOffCannotWriteTheFilesOfTheStore() {
 		this.shop.deploy();
 		String run = this.shop.run("run", "-p", "shop", "-d", "store", "touch", "/data/second").strip();
