@@ -15,7 +15,8 @@ jobs:
       matrix:
         part: [image, site, service, bytes, faults, life, upgrade, variants, outages, load, tour]
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    # The longest part needs about 130 minutes on two cores.
+    timeout-minutes: 300
     # The labs need Debian and root. Their Docker daemons cannot keep their data on the container's overlay file system.
     container:
       image: debian:12

@@ -34,14 +34,11 @@ jobs:
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v5
       - uses: actions/download-artifact@v5
-      # the jar, the notes and the bill of materials are the same for both processors
-      - run: |
-          mkdir release
-          cp ubuntu-24.04-arm/* ubuntu-24.04/* release
-          cd release
-          sha256sum dockermod* >SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file notes.md dockermod* SHA256SUMS
+        with:
+          path: artifacts
+      - run: script/publish "$GITHUB_REF_NAME" artifacts/*
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
