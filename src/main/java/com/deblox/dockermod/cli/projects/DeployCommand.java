@@ -68,7 +68,7 @@ public final class DeployCommand implements Callable<Integer> {
 	private @Nullable String node;
 
 	@Option(names = "--pull", paramLabel = "WHEN",
-			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for an unchanged service whose image declares a volume)")
+			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for an unchanged service that keeps data)")
 	private @Nullable Pull pull;
 
 	@Option(names = "--no-build", description = "Do not build the services that have 'build'")
