@@ -52,6 +52,11 @@ public record HostConfig(JsonNode json) {
 		return !this.json.path("DeviceRequests").isEmpty();
 	}
 
+	/** Whether a name of {@code --add-host} leads to whichever host runs it. */
+	public boolean usesHostGateway() {
+		return DockerFormat.texts(this.json.path("ExtraHosts")).stream().anyMatch(DockerFormat::isHostGateway);
+	}
+
 	/** Returns the lists of bindings by port, as in {@code 80/tcp}. */
 	public JsonNode portBindings() {
 		return this.json.path("PortBindings");

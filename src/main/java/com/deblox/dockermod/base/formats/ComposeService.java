@@ -83,6 +83,11 @@ public record ComposeService(String name, JsonNode json) {
 		return this.json.path("network_mode").asString("");
 	}
 
+	/** Whether a name in its {@code extra_hosts} leads to whichever host runs it. */
+	public boolean usesHostGateway() {
+		return DockerFormat.texts(this.json.path("extra_hosts")).stream().anyMatch(DockerFormat::isHostGateway);
+	}
+
 	/** Returns the ports of the host that it asks for, each a number or a range. */
 	public Stream<String> publishedPorts() {
 		return this.json.path("ports").findValuesAsString("published").stream();

@@ -18,6 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DockerFormat {
 
+	/** Stands for the address of the host in {@code --add-host}. */
+	public static final String HOST_GATEWAY = "host-gateway";
+
 	/** The length of the ids that clients show. */
 	public static final int SHORT_ID = 12;
 
@@ -126,6 +129,13 @@ public final class DockerFormat {
 	 */
 	public static String unixTime(Instant time) {
 		return String.format(Locale.ROOT, "%d.%09d", time.getEpochSecond(), time.getNano());
+	}
+
+	/**
+	 * Whether an entry of {@code --add-host} gives a name to the container's own host.
+	 */
+	public static boolean isHostGateway(String entry) {
+		return entry.endsWith(":" + HOST_GATEWAY) || entry.endsWith("=" + HOST_GATEWAY);
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
@@ -81,6 +83,14 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, CreateOrder or
 	boolean lacks(Resolver.Location location) {
 		DockerPath path = DockerPath.of("containers", location.reference(), "json");
 		return this.fanOut.askOne(location.node(), request(path, this.order.context())).status() == 404;
+	}
+
+	/** Whether a container uses {@code host-gateway}, or its daemon does not tell. */
+	boolean mayUseHostGateway(ContainerEntry container) {
+		NodeResponse response = this.fanOut.askOne(container.node(),
+				privileged(DockerPath.of("containers", container.id(), "json")));
+		JsonNode json = response.json();
+		return (json != null) ? new ContainerDetails(json).settings().usesHostGateway() : response.status() != 404;
 	}
 
 	/**

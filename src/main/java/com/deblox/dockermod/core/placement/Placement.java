@@ -289,7 +289,7 @@ public final class Placement implements MeterBinder {
 				: new Predecessor(order, this.index, this.properties, home).find();
 		boolean hasAffinity = rules.affinities().stream().anyMatch((affinity) -> !affinity.isSoft());
 		ProjectAffinity ties = (home != null && overlays.spansHosts())
-				? ProjectAffinity.of(order, home, replaced, chosen, volumes, this.properties)
+				? ProjectAffinity.of(order, home, replaced, chosen, volumes, this.properties, daemons)
 				: ProjectAffinity.toHome(home, replaced);
 		LocalityFilter locality = new LocalityFilter(order, hasAffinity ? allowed : chosen, allowed, this.index,
 				this.properties, (original != null) ? original : ties.replaced(), ties.home(),
@@ -348,7 +348,7 @@ public final class Placement implements MeterBinder {
 				order.context());
 	}
 
-	private static boolean isAvailable(Node node) {
+	static boolean isAvailable(Node node) {
 		return Stream.of(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING)
 			.allMatch((filter) -> filter.refuse(node) == null);
 	}

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ties of a container to the hosts of its compose project. If all its networks span
- * hosts, only files, devices, volumes, fixed ports and fixed addresses tie it to the
- * home.
+ * hosts, only files, devices, volumes, fixed ports, fixed addresses and
+ * {@code host-gateway} tie it to the home.
  *
  * @param home the node to which the container must go, or {@code null}
  * @param replaced the container whose node it must get, or {@code null}
@@ -49,13 +49,15 @@ record ProjectAffinity(@Nullable NodeName home, @Nullable ContainerEntry replace
 	 * @param chosen the nodes that the rules of the client allow
 	 */
 	static ProjectAffinity of(CreateOrder order, NodeName home, @Nullable ContainerEntry replaced, List<Node> chosen,
-			VolumeFilter volumes, PlacementProperties properties) {
+			VolumeFilter volumes, PlacementProperties properties, DaemonQueries daemons) {
 		String service = order.request().label(Labels.SERVICE);
 		boolean needsHome = !order.hostPaths().stream().allMatch(properties::isShared)
 				|| !PortFilter.HostPort.fixed(order.spec()).isEmpty();
 		if (!needsHome && volumes.allowsAll()
 				&& order.networks().stream().allMatch((network) -> order.addressIn(network).isEmpty())) {
-			return new ProjectAffinity(null, null, replaced, new SpreadStrategy.Service(order.project(), service));
+			SpreadStrategy.Service replicas = new SpreadStrategy.Service(order.project(), service);
+			ProjectAffinity tied = ofHostGateway(order, replicas, home, replaced, chosen, daemons);
+			return (tied != null) ? tied : new ProjectAffinity(null, null, replaced, replicas);
 		}
 		if (replaced == null || replaced.files() == null || !replaced.files().stream().allMatch(properties::isShared)) {
 			return toHome(home, replaced);
@@ -74,6 +76,27 @@ record ProjectAffinity(@Nullable NodeName home, @Nullable ContainerEntry replace
 							+ replaced.node() + " to its environment, or give up their data with --renew-anon-volumes");
 		}
 		return toHome(home, null);
+	}
+
+	/**
+	 * A replica that reaches another host through {@code host-gateway} already stays
+	 * there, and its service does not wait for an unavailable home.
+	 * @return the ties, or {@code null} if the container has none
+	 */
+	private static @Nullable ProjectAffinity ofHostGateway(CreateOrder order, SpreadStrategy.Service service,
+			NodeName home, @Nullable ContainerEntry replaced, List<Node> chosen, DaemonQueries daemons) {
+		if (!order.request().settings().usesHostGateway()
+				|| chosen.stream().noneMatch((node) -> node.name().equals(home))) {
+			return null;
+		}
+		List<NodeName> available = chosen.stream().filter(Placement::isAvailable).map(Node::name).toList();
+		if (replaced != null && !replaced.node().equals(home) && available.contains(replaced.node())
+				&& daemons.mayUseHostGateway(replaced)) {
+			return toHome(home, replaced);
+		}
+		boolean needsHome = available.contains(home)
+				|| replicasOf(service, daemons.index()).stream().allMatch((replica) -> replica.node().equals(home));
+		return needsHome ? toHome(home, null) : null;
 	}
 
 	/** Whether the home is unavailable, and the order needs none of its files. */

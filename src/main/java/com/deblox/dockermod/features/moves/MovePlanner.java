@@ -312,6 +312,11 @@ record MovePlanner(DataHosts hosts, Placement placement, ProjectDirectory direct
 			.forEach(
 					(one) -> warnings.add(one.name() + " keeps its host name, and gets another id. If it finds its own "
 							+ "container by its host name, create it again after the move."));
+		selection.containers()
+			.stream()
+			.filter((one) -> one.settings().usesHostGateway())
+			.forEach((one) -> warnings.add(one.name() + " uses host-gateway, which leads to " + target
+					+ " afterwards: run the programs that it needs on that host."));
 		if (selection.containers().stream().anyMatch((one) -> !one.hostConfig().path("PortBindings").isEmpty())) {
 			warnings.add("The published ports open on " + target + ": give clients its address.");
 		}

@@ -57,6 +57,12 @@ record TargetSelector(Placement placement, SiteRoutes routes, DataHost source, M
 		localSite().ifPresent((site) -> {
 			throw DataHost.refusal(site + " is served only on " + this.source.name() + ": " + SPAN);
 		});
+		for (ContainerDetails container : this.selection.containers()) {
+			if (container.settings().usesHostGateway()) {
+				throw DataHost.refusal(container.name() + " reaches " + this.source.name()
+						+ " through host-gateway: move it by name if another host serves it as well");
+			}
+		}
 		return common(ContainerNeeds.RULES);
 	}
 

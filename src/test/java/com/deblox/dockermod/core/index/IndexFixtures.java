@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -15,11 +16,14 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardFixtures;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.core.networks.Overlay;
+import com.deblox.dockermod.core.networks.Subnet;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
  * Parts of this package for the tests of others.
@@ -83,6 +87,17 @@ public final class IndexFixtures {
 	public static ResourceEntry network(String name, String node, String id) {
 		return new ResourceEntry(ResourceEntry.Kind.NETWORK, name, new NodeName(node), "", null, VolumeStorage.HOST,
 				NetworkDefinition.of(id, JsonMapper.shared().createObjectNode().put("Name", name)));
+	}
+
+	/** One host's copy of {@code shop_default}, a spread /24 whose home is a. */
+	public static ResourceEntry share(String node, int slice) {
+		String id = "a".repeat(64);
+		Subnet subnet = Objects.requireNonNull(Subnet.parse("10.9.0.0/24"));
+		ObjectNode network = JsonMapper.shared().createObjectNode().put("Name", "shop_default");
+		new Overlay(id, subnet, subnet, "", slice, false, 1400).writeLabels(network);
+		network.withObjectProperty("Labels").put(Labels.PROJECT, "shop").put(Labels.HOME, "a");
+		return new ResourceEntry(ResourceEntry.Kind.NETWORK, "shop_default", new NodeName(node), "shop", null,
+				VolumeStorage.HOST, NetworkDefinition.of(id, network));
 	}
 
 	/** The default network of a project that spans hosts, at its home. */

@@ -163,6 +163,36 @@ class AddressLabTests extends LabTests {
 		docker("create" + options + "busybox");
 	}
 
+	@Test
+	@Tag("release-variants")
+	void hostGatewayKeepsAServiceAtHomeAndAReplicaThatRunsElsewhereGetsAWarning() throws IOException {
+		String file = """
+				services:
+				  web:
+				    WEB
+				    environment: [V=%s]
+				    deploy: {replicas: 3}
+				    extra_hosts: ['host.docker.internal:%s']
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				""";
+		List<String> names = List.of("shop-web-1", "shop-web-2", "shop-web-3");
+		this.shop.write("compose.yaml", file.formatted("1", "192.0.2.7"));
+		this.shop.deploy();
+		assertThat(names).map(MoveLab::hostOf).contains("node2", "node3");
+		this.shop.write("compose.yaml", file.formatted("2", "host-gateway"));
+		assertThat(this.shop.tryDeploy().toString()).doesNotContain("own host");
+		assertThat(names).map(MoveLab::hostOf).containsOnly("node1");
+		assertThat(Dockermod.run(node1, "problems").out()).doesNotContain("runs only on");
+
+		assertThat(Dockermod.run(node1, "move", "shop-web-2", "node2").toString())
+			.contains("host-gateway, which leads to node2");
+		this.shop.write("compose.yaml", file.formatted("3", "host-gateway"));
+		Dockermod deploy = this.shop.tryDeploy();
+		assertThat(deploy.status()).as(deploy.toString()).isZero();
+		assertThat(deploy.toString()).contains("shop-web-2 runs on node2", "dockermod move NAME node1");
+		assertThat(names).map(MoveLab::hostOf).containsExactly("node1", "node2", "node1");
+	}
+
 	private void write(String version, String order) throws IOException {
 		this.shop.write("compose.yaml", """
 				services:

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -34,9 +35,10 @@ public record UnspreadServices(DeployHistory history, Nodes nodes, ContainerInde
 		ResourceIndex resources) implements ProblemSource {
 
 	/**
-	 * Ends the operator of a soft constraint or affinity, which the index does not show.
+	 * The ties that the index does not show: the end of the operator of a soft constraint
+	 * or affinity, and a name for the host.
 	 */
-	private static final String PREFERENCE = "=~";
+	private static final List<String> HIDDEN_TIES = List.of("=~", DockerFormat.HOST_GATEWAY);
 
 	@Override
 	public List<Problem> problems() {
@@ -63,7 +65,8 @@ public record UnspreadServices(DeployHistory history, Nodes nodes, ContainerInde
 			.removeIf((replicas) -> replicas.size() < 2
 					|| replicas.stream().map(ContainerEntry::node).distinct().count() > 1
 					|| !hasOtherHost(replicas.getFirst().node()));
-		if (services.isEmpty() || last.files().values().stream().anyMatch((text) -> text.contains(PREFERENCE))) {
+		if (services.isEmpty()
+				|| last.files().values().stream().anyMatch((text) -> HIDDEN_TIES.stream().anyMatch(text::contains))) {
 			return Optional.empty();
 		}
 		String places = services.entrySet()

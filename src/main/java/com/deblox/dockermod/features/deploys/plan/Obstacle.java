@@ -137,7 +137,8 @@ public record Obstacle(String reason, String remedy) {
 		return hasHealthCheck(service, image, replicas) ? Optional.empty() : Optional.of(UNCHECKED);
 	}
 
-	private static @Nullable ReschedulePolicy policyOf(ComposeService service) {
+	/** Returns the failover policy that a service asks for. */
+	public static @Nullable ReschedulePolicy policyOf(ComposeService service) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Labels", service.json().path("labels"));
 		service.json().path("environment").forEachEntry((name, value) -> spec.withArrayProperty("Env").add(name));
 		return ReschedulePolicy.askedIn(spec);

@@ -120,7 +120,7 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 	private boolean needsHome(DeployStep step, ComposeModel model, Set<String> outdated) {
 		ComposeService service = model.service(step.service());
 		if (step.is(Action.CREATE)) {
-			return service.has("devices") || service.has("network_mode")
+			return service.has("devices") || service.has("network_mode") || service.usesHostGateway()
 					|| service.publishedPorts().findAny().isPresent()
 					|| service.mounts()
 						.map(ComposeMount::source)
