@@ -54,6 +54,9 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 	 */
 	public static final int LONGEST_PREFIX6 = 80;
 
+	/** The first and the last address of a slice, and that of its gateway. */
+	private static final int UNUSABLE = 3;
+
 	private static final String AUXILIARY = "AuxiliaryAddresses";
 
 	/**
@@ -152,6 +155,17 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 	public Subnet addresses() {
 		int length = this.range.length() + sliceBits();
 		return new Subnet(this.range.first() + ((long) this.slice << (Subnet.BITS - length)), length);
+	}
+
+	/** Returns the number of containers that one host can have in the network. */
+	public int capacity() {
+		return (1 << (Subnet.BITS - addresses().length())) - UNUSABLE;
+	}
+
+	/** Returns the slice that has an address, or {@code null} if none has it. */
+	public @Nullable Subnet sliceOf(String address) {
+		Subnet one = Subnet.parse(address);
+		return (one != null && this.range.contains(one)) ? new Subnet(one.first(), addresses().length()) : null;
 	}
 
 	/** Returns the address of this host in the network. The name server listens there. */

@@ -44,6 +44,15 @@ public record OverlayHost(String rights, String wireGuard, boolean encrypts, int
 		return this.taken.stream().map(Subnet::parse).filter(Objects::nonNull).toList();
 	}
 
+	/** Returns the host as it is once the network with some subnets is removed. */
+	public OverlayHost without(List<Subnet> freed) {
+		List<String> left = subnets().stream()
+			.filter((subnet) -> freed.stream().noneMatch((other) -> other.contains(subnet)))
+			.map(Subnet::toString)
+			.toList();
+		return new OverlayHost(this.rights, this.wireGuard, this.encrypts, this.mtu, left, this.fixed);
+	}
+
 	/**
 	 * Checks whether the host can have an overlay.
 	 * @return the reason against it with the remedy, or {@code null} if there is none

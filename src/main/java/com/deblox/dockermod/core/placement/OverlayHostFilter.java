@@ -75,8 +75,10 @@ final class OverlayHostFilter implements PlacementFilter {
 		Map<NodeName, String> owners = new HashMap<>();
 		this.overlays.forEach((network, copies) -> copies.forEach((node, copy) -> {
 			if (copy.addresses().contains(this.order.addressIn(network))) {
-				owners.put(node, "its address " + this.order.addressIn(network) + " belongs to " + node + ", which has "
-						+ copy.addresses() + " of the network " + network);
+				owners.put(node,
+						"its address " + this.order.addressIn(network) + " belongs to " + node + ", which has "
+								+ copy.addresses() + " of the network " + network
+								+ " (a fixed address outside the network's --ip-range works on any host)");
 			}
 		}));
 		return new PlacementFilter() {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.provisioning;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -37,6 +39,7 @@ import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.NetworkUse;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.routing.PlaceClaims;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -53,6 +56,9 @@ public final class OverlayPlanner {
 
 	/** The lock for the choice of a subnet. No network has this name. */
 	private static final String LOCK = " overlay";
+
+	/** Longer than a deploy takes to reach its last service. */
+	private static final Duration RESERVATION = Duration.ofHours(1);
 
 	private final Hosts hosts;
 
@@ -119,6 +125,59 @@ public final class OverlayPlanner {
 		}
 		plan(new NetworkDetails(spec), chosen, hosts.values()).writeLabels(spec);
 		return create.get();
+	}
+
+	/**
+	 * Plans an overlay that is new, or replaces the network of its name, and creates
+	 * nothing.
+	 * @param node the first host
+	 * @return the overlay, or {@code null} if the network would stay on that host
+	 * @throws EngineException if the create would be refused
+	 */
+	public @Nullable Overlay preview(ObjectNode spec, NodeName node, RequestContext context) {
+		OverlaySpec chosen = OverlaySpec.of(spec, Overlay.LONGEST_PREFIX);
+		Map<NodeName, OverlayHost> hosts = this.hosts.askAll(node, context);
+		OverlayHost first = Objects.requireNonNull(hosts.get(node));
+		if (!first.rights().isEmpty()) {
+			return null;
+		}
+		String name = new NetworkDetails(spec).exactName();
+		ObjectNode withId = spec.deepCopy();
+		withId.withObjectProperty("Labels").put(Labels.NETWORK_ID, Sha256.hex(name));
+		Overlay overlay = plan(new NetworkDetails(withId), chosen, hosts.values());
+		String reason = first.without(this.hosts.subnetsOf(name, node, context)).refuse(overlay);
+		if (reason != null) {
+			throw new EngineException(ErrorCode.CONFLICT, node, node + " cannot have it, because " + reason);
+		}
+		return overlay;
+	}
+
+	/**
+	 * Keeps the slices of some fixed addresses from further hosts, until containers have
+	 * these addresses. The network need not exist yet.
+	 * @param spec the spec of the network, which has no subnet if the node chooses one
+	 */
+	public void reserve(ObjectNode spec, Collection<String> addresses, NodeName node, RequestContext context) {
+		NetworkDetails network = new NetworkDetails(spec);
+		List<Overlay> layouts = new ArrayList<>(this.resources.overlays(network.exactName()).values());
+		for (NetworkDetails.Range config : network.ranges()) {
+			Subnet range = Subnet.parse(config.json().path("IPRange").asString(config.subnet()));
+			if (range != null) {
+				layouts.add(new Overlay("", range, range, "", 0, false, 0));
+			}
+		}
+		layouts.stream()
+			.flatMap((layout) -> addresses.stream().map(layout::sliceOf).filter(Objects::nonNull))
+			.map((slice) -> reservation(network.exactName(), slice))
+			.distinct()
+			.forEach((name) -> {
+				this.claims.claim(PlaceClaims.Kind.SLICE, name, node, context);
+				this.claims.extend(PlaceClaims.Kind.SLICE, name, RESERVATION);
+			});
+	}
+
+	private static String reservation(String network, Subnet slice) {
+		return network + "/" + slice;
 	}
 
 	List<NodeName> hostsUp() {
@@ -192,21 +251,27 @@ public final class OverlayPlanner {
 
 	/**
 	 * Gives the spec of an overlay the slice of another host. It leaves out slices in
-	 * which a container has a fixed address.
+	 * which a container has a fixed address, and takes a reserved one last.
 	 */
 	void chooseSlice(ObjectNode spec, Overlay overlay, NodeName node, RequestContext context) {
 		String name = new NetworkDetails(spec).exactName();
 		Map<NodeName, Overlay> copies = this.resources.overlays(name);
 		copies.entrySet().removeIf((copy) -> copy.getKey().equals(node) || !copy.getValue().id().equals(overlay.id()));
 		List<String> fixed = this.hosts.fixedAddresses(copies.keySet(), overlay, context);
-		for (int slice : slicesInOrder(overlay.slices(), this.hosts.rank(node))) {
-			Overlay own = overlay.withSlice(slice);
-			if (!copies.containsValue(own) && !own.equals(overlay)
-					&& fixed.stream().noneMatch(own.addresses()::contains)
-					&& this.claims.claim(PlaceClaims.Kind.SLICE, overlay.id() + "/" + slice, node, context)
-						.equals(node)) {
-				own.writeLabels(spec);
-				return;
+		List<Overlay> free = slicesInOrder(overlay.slices(), this.hosts.rank(node)).stream()
+			.map(overlay::withSlice)
+			.filter((own) -> !copies.containsValue(own) && !own.equals(overlay)
+					&& fixed.stream().noneMatch(own.addresses()::contains))
+			.toList();
+		for (boolean takesReserved : List.of(false, true)) {
+			for (Overlay own : free) {
+				if ((takesReserved
+						|| this.claims.find(PlaceClaims.Kind.SLICE, reservation(name, own.addresses())) == null)
+						&& this.claims.claim(PlaceClaims.Kind.SLICE, overlay.id() + "/" + own.slice(), node, context)
+							.equals(node)) {
+					own.writeLabels(spec);
+					return;
+				}
 			}
 		}
 		throw new EngineException(ErrorCode.CONFLICT, node, "The network " + name + " has addresses for "
@@ -268,6 +333,16 @@ public final class OverlayPlanner {
 				.filter(Objects::nonNull)
 				.flatMap((host) -> host.fixed().stream())
 				.toList();
+		}
+
+		/** Returns the subnets of a host's network, or none if it lacks that network. */
+		List<Subnet> subnetsOf(String network, NodeName node, RequestContext context) {
+			JsonNode inspected = this.fanOut
+				.askOne(node,
+						EngineRequest.of("GET", DockerPath.of("networks", network), context.privileged(),
+								this.deadlines.create()))
+				.json();
+			return (inspected != null) ? Subnet.of(inspected) : List.of();
 		}
 
 		List<Subnet> addresses() {

@@ -71,6 +71,7 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 			plan = hasPulled ? this.planner.planAgain(run.plan(), run.context()) : run.plan();
 			journal.announce(plan, this.planner.findNewImages(plan, run.context()));
 			this.placement.createVolumes(plan, run.context());
+			this.placement.reserveAddresses(plan, run.context());
 			if (plan.startsWholeProject()) {
 				journal.recordWholeStart(plan);
 			}

@@ -54,10 +54,11 @@ import org.springframework.context.annotation.Import;
 		CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class, WholeDeploys.class,
 		DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class, DeployDispatch.class,
 		DeployPreparation.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
-		CutOffHostsCheck.class, HostGatewayCheck.class, DeploySettlement.class, DeployedFiles.class,
-		DeployRecovery.class, LastDeploys.class, LostInputs.class, FailedDeploys.class, HistoryImages.class,
-		UnspreadServices.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class, DeployList.class,
-		PurgePlanner.class, PurgeSequence.class, RecordsTransfer.class, ComposeFilter.Services.class })
+		CutOffHostsCheck.class, SpreadNetworkCheck.class, HostGatewayCheck.class, DeploySettlement.class,
+		DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class, FailedDeploys.class,
+		HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
+		DeployList.class, PurgePlanner.class, PurgeSequence.class, RecordsTransfer.class,
+		ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

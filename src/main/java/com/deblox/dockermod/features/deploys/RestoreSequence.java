@@ -95,6 +95,7 @@ record RestoreSequence(DeployPreparation preparation, DeployChecks checks, Journ
 	private void write(DeployRun run, DeployData data, JournalWriter journal) {
 		data.write(run.progress()::print);
 		this.placement.createVolumes(run.plan(), run.context());
+		this.placement.reserveAddresses(run.plan(), run.context());
 		this.files.save(run.plan(), journal.deploy(), run.context(), run.progress()::print);
 	}
 

@@ -18,22 +18,26 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Assignments;
+import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.provisioning.OverlayPlanner;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.helpers.DataHosts;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks the placement where the rules of a service send it, before it has a container. */
-public record ServicePlacement(Placement placement, ResourceIndex resources, DataHosts hosts, PlaceClaims claims) {
+public record ServicePlacement(Placement placement, ResourceIndex resources, DataHosts hosts, PlaceClaims claims,
+		OverlayPlanner overlays) {
 
 	/**
 	 * Returns the host that the rules choose, which is the home if they allow it, or
@@ -61,15 +65,52 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 		ObjectNode endpoints = spec.putObject("NetworkingConfig").putObject("EndpointsConfig");
 		service.networks()
 			.forEach((key) -> endpoints.putObject(ComposeText.of(model.entry("networks", key).path("name"))));
-		ArrayNode binds = spec.putObject("HostConfig")
-			.put("NetworkMode", endpoints.propertyNames().stream().findFirst().orElse("none"))
-			.putArray("Binds");
-		service.mounts()
+		spec.putObject("HostConfig").put("NetworkMode", endpoints.propertyNames().stream().findFirst().orElse("none"));
+		addVolumes(spec, service, model);
+		return this.placement.previewCutOff(orderOf(spec, project.home(), RequestContext.ofNode()), project.home());
+	}
+
+	/**
+	 * Returns the reason why its constraints or its existing volumes keep a service from
+	 * a host, or {@code null}. The containers that an affinity names may not exist yet.
+	 */
+	@Nullable String refuse(ComposeService service, ComposeModel model, NodeName host) {
+		ObjectNode spec = rulesOf(service.json());
+		spec.withArrayProperty("Env").removeIf((variable) -> !variable.asString("").startsWith("constraint:"));
+		spec.withObjectProperty("Labels").retain(ContainerNeeds.CONSTRAINTS);
+		addVolumes(spec, service, model);
+		try (Assignments found = this.placement
+			.preview(new CreateOrder(spec, null, null, PullPolicy.NEVER, host, null, RequestContext.ofNode()))) {
+			return found.nodes().isEmpty() ? found.refusals().get(host) : null;
+		}
+	}
+
+	private void addVolumes(ObjectNode spec, ComposeService service, ComposeModel model) {
+		ArrayNode binds = spec.withObjectProperty("HostConfig").putArray("Binds");
+		volumesOf(service, model).filter((volume) -> !holders(volume).isEmpty())
+			.forEach((volume) -> binds.add(volume.name() + ":/" + binds.size()));
+	}
+
+	/** Returns the named volumes of a service, without those of the project's files. */
+	static Stream<ComposeVolume> volumesOf(ComposeService service, ComposeModel model) {
+		return service.mounts()
 			.filter((mount) -> mount.isVolume() && mount.hasSource())
 			.map((mount) -> model.volume(mount.source()))
-			.filter((volume) -> !volume.key().endsWith(FileVolume.KEY) && !holders(volume).isEmpty())
-			.forEach((volume) -> binds.add(volume.name() + ":/" + binds.size()));
-		return this.placement.previewCutOff(orderOf(spec, project.home(), RequestContext.ofNode()), project.home());
+			.filter((volume) -> !volume.key().endsWith(FileVolume.KEY));
+	}
+
+	/**
+	 * Keeps the fixed addresses of a project out of the shares that hosts get while its
+	 * containers are created.
+	 */
+	void reserveAddresses(DeployPlan plan, RequestContext context) {
+		Caller caller = context.caller();
+		for (ProjectNetwork network : ProjectNetwork.allOf(plan.model())) {
+			if (!network.addresses().isEmpty() && (caller.isAdmin()
+					|| !this.resources.nodes(ResourceEntry.Kind.NETWORK, network.name(), caller).isEmpty())) {
+				this.overlays.reserve(network.spec(caller), network.addresses(), plan.project().home(), context);
+			}
+		}
 	}
 
 	private static CreateOrder orderOf(ObjectNode spec, NodeName home, RequestContext context) {
@@ -140,7 +181,7 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 	 * Any other volume is left to compose, whose request the hosts check against the
 	 * client's rights.
 	 */
-	private boolean isNewAndPlain(ComposeVolume volume) {
+	boolean isNewAndPlain(ComposeVolume volume) {
 		String name = volume.name();
 		return volume.isCreatedByCompose() && volume.driver().equals("local") && volume.options().isEmpty()
 				&& Stream.concat(Stream.of(name), volume.labels().keySet().stream())

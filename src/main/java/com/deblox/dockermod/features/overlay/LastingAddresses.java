@@ -207,6 +207,28 @@ final class LastingAddresses {
 	}
 
 	/**
+	 * Returns the addresses that containers have outside this host's slices of some
+	 * networks, also while they do not run.
+	 */
+	List<String> findFixed(List<LocalNetwork> networks, Deadline deadline) {
+		Set<String> fixed = new TreeSet<>();
+		networks.forEach((network) -> fixed.addAll(this.local.fixedAddresses(network)));
+		try {
+			List<ContainerSummary> rows = networks.isEmpty() ? List.of()
+					: this.daemon.withDeadlines(() -> deadline).list();
+			networks.forEach((network) -> rows.stream()
+				.map((row) -> row.endpoint(network.name()).fixedAddress())
+				.filter((address) -> !address.isEmpty() && !network.overlay().addresses().contains(address))
+				.forEach(fixed::add));
+			return List.copyOf(fixed);
+		}
+		catch (EngineException ex) {
+			// those of the running containers are known without the daemon
+			return List.copyOf(fixed);
+		}
+	}
+
+	/**
 	 * Names the running containers whose addresses Docker has chosen.
 	 * @return at most one problem, with its remedy after the last colon
 	 */

@@ -100,11 +100,9 @@ public final class OverlayCheck {
 		return new OverlayHost(rights, wireGuard, this.properties.encrypted(),
 				KernelReconciler.mtuAt(this.attachments.directory().ownAddress().getAddress()),
 				this.subnets.taken(networks, request).stream().map(Subnet::toString).toList(),
-				local.networks()
-					.stream()
-					.filter((network) -> networks.contains(network.id()))
-					.flatMap((network) -> local.fixedAddresses(network).stream())
-					.toList());
+				this.addresses.findFixed(
+						local.networks().stream().filter((network) -> networks.contains(network.id())).toList(),
+						Deadline.in(LIST_TIME)));
 	}
 
 	static String findMissingRight() {

@@ -124,6 +124,31 @@ class OverlayPlannerTests {
 	}
 
 	@Test
+	void chooseSliceTakesASliceWithAReservedAddressLast() {
+		Map<String, NodeName> claimed = new HashMap<>();
+		given(this.claims.claim(any(), any(), any(), any()))
+			.willAnswer((call) -> claimed.computeIfAbsent(call.getArgument(1), (name) -> call.getArgument(2)));
+		given(this.claims.find(any(), any())).willAnswer((call) -> claimed.get(call.<String>getArgument(1)));
+		ObjectNode spec = spec(SPREAD + ", \"IPAM\": {\"Config\": [{\"Subnet\": \"10.1.0.0/27\"}]}");
+		planner().reserve(spec, List.of("10.1.0.30", "10.1.0.20", "10.2.0.1"), A, RequestContext.ofNode());
+		Overlay first = new Overlay("1".repeat(64), subnet("10.1.0.0/27"), subnet("10.1.0.0/27"), "", 0, true, 1370);
+		planner().chooseSlice(spec, first, B, RequestContext.ofNode());
+		assertThat(Overlay.of(spec)).isEqualTo(first.withSlice(1));
+		planner().chooseSlice(spec, first, new NodeName("c"), RequestContext.ofNode());
+		assertThat(Overlay.of(spec)).isEqualTo(first.withSlice(3));
+	}
+
+	@Test
+	void previewRefusesASubnetOfTheFirstHostUnlessTheReplacedNetworkHasIt() {
+		this.hosts.put(A, new OverlayHost("", "", true, 1500, List.of("10.1.0.0/24"), List.of()));
+		ObjectNode spec = spec("\"IPAM\": {\"Config\": [{\"Subnet\": \"10.1.0.0/20\"}]}");
+		assertThatThrownBy(() -> planner().preview(spec, A, RequestContext.ofNode()))
+			.hasMessageContaining("give the network another subnet");
+		given(this.asked.subnetsOf(any(), any(), any())).willReturn(List.of(subnet("10.1.0.0/24")));
+		assertThat(planner().preview(spec, A, RequestContext.ofNode())).extracting(Overlay::capacity).isEqualTo(61);
+	}
+
+	@Test
 	void hostsBeginWithDifferentSlicesAndTryAllButTheFirst() {
 		assertThat(IntStream.range(0, 63).mapToObj((rank) -> OverlayPlanner.slicesInOrder(64, rank).getFirst()))
 			.doesNotHaveDuplicates();

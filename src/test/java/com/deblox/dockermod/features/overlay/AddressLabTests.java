@@ -193,6 +193,56 @@ class AddressLabTests extends LabTests {
 		assertThat(names).map(MoveLab::hostOf).containsExactly("node1", "node2", "node1");
 	}
 
+	@Test
+	@Tag("release-variants")
+	void runningProjectWithHighFixedAddressesGetsTheLabelOrIsRefusedBeforeItStops() throws IOException {
+		// node2 and node3 would choose the shares of these two addresses first
+		String file = """
+				services:
+				  web:
+				    WEB
+				    environment: [V=web]
+				    deploy: {replicas: 3}
+				  db:
+				    WEB
+				    environment: [V=db]
+				    depends_on: [web]
+				    volumes: ['data:/data']
+				    networks: {default: {ipv4_address: %s}}
+				  cache:
+				    WEB
+				    environment: [V=cache]
+				    depends_on: [web]
+				    volumes: ['data:/data']
+				    networks: {default: {ipv4_address: 172.29.1.215}}
+				volumes: {data: {}}
+				networks:
+				  default: {labels: {%s}, ipam: {config: [{subnet: 172.29.1.0/24%s}]}}
+				""";
+		String label = "dockermod.placement: spread";
+		this.shop.write("compose.yaml", file.formatted("172.29.1.230", "", ""));
+		this.shop.deploy();
+		List<String> running = DeployLab.containers();
+		this.shop.write("compose.yaml", file.formatted("172.29.1.230", label, ", gateway: 172.29.1.254"));
+		assertThat(this.shop.tryDeploy().toString()).contains("remove the gateway 172.29.1.254");
+		assertThat(DeployLab.containers()).isEqualTo(running);
+
+		this.shop.write("compose.yaml", file.formatted("172.29.1.230", label, ""));
+		this.shop.deploy();
+		assertThat(address("shop-db-1")).isEqualTo("172.29.1.230");
+		String away = Stream.of("shop-web-1", "shop-web-2", "shop-web-3")
+			.filter((name) -> !MoveLab.hostOf(name).equals("node1"))
+			.findFirst()
+			.orElseThrow();
+		awaitPage(MoveLab.hostOf(away), away, "172.29.1.230", "db");
+		awaitPage(MoveLab.hostOf(away), away, "172.29.1.215", "cache");
+
+		running = DeployLab.containers();
+		this.shop.write("compose.yaml", file.formatted(address(away), label, ""));
+		assertThat(this.shop.tryDeploy().toString()).contains("its volume shop_data is on node1", "ip_range");
+		assertThat(DeployLab.containers()).isEqualTo(running);
+	}
+
 	private void write(String version, String order) throws IOException {
 		this.shop.write("compose.yaml", """
 				services:

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.overlay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.EndpointSettings;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -159,6 +161,14 @@ class LastingAddressesTests {
 			.asString()
 			.contains("no available IPv4 addresses")
 			.doesNotContain("wider subnet");
+	}
+
+	@Test
+	void findFixedHasTheAddressesOutsideTheShareOfContainersThatDoNotRun() {
+		create("web");
+		add(row("db", "db"), "10.9.0.230");
+		assertThat(this.addresses.findFixed(List.of(NET), Deadline.in(Duration.ofSeconds(30))))
+			.containsExactly("10.9.0.230");
 	}
 
 	private LastingAddresses restart() {

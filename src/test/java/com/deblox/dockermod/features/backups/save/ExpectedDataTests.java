@@ -62,7 +62,8 @@ class ExpectedDataTests {
 
 	private final SavedProjectReader projects = mock();
 
-	private final ServicePlacement rules = new ServicePlacement(this.placement, this.resources, this.hosts, mock());
+	private final ServicePlacement rules = new ServicePlacement(this.placement, this.resources, this.hosts, mock(),
+			mock());
 
 	@BeforeEach
 	void servicesStartOnThisHost() {
