@@ -35,11 +35,12 @@ record NodeStateFilter(String name, Function<Node, @Nullable String> check) impl
 	}
 
 	/**
-	 * Excludes the nodes that are cut off, unless the container can run on no other one.
+	 * Excludes the nodes that are cut off or full in an overlay, unless the container can
+	 * run on no other one.
 	 */
-	static NodeStateFilter withPath(List<Node> remaining, Map<NodeName, String> cutOff) {
-		boolean hasChoice = remaining.stream().anyMatch((node) -> !cutOff.containsKey(node.name()));
-		return new NodeStateFilter("overlay", (node) -> hasChoice ? cutOff.get(node.name()) : null);
+	static NodeStateFilter avoiding(List<Node> remaining, Map<NodeName, String> reasons) {
+		boolean hasChoice = remaining.stream().anyMatch((node) -> !reasons.containsKey(node.name()));
+		return new NodeStateFilter("overlay", (node) -> hasChoice ? reasons.get(node.name()) : null);
 	}
 
 	/** Excludes all other nodes if the client has named one. */

@@ -11,7 +11,9 @@ import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.networks.BrokenPaths;
@@ -108,6 +110,25 @@ final class OverlayHostFilter implements PlacementFilter {
 			networks().forEach((network) -> reasons.putAll(paths.findCutOff(network, home,
 					(node) -> containers.byNetwork(network).filter((one) -> one.node().equals(node)).count())));
 		}
+		return reasons;
+	}
+
+	/**
+	 * Finds the hosts that have no address left in one of the overlays, each with the
+	 * reason. A one-off container holds its address only while it runs.
+	 */
+	Map<NodeName, String> findFull(ContainerIndex containers) {
+		Map<NodeName, String> reasons = new HashMap<>();
+		this.overlays.forEach((network, copies) -> {
+			Map<NodeName, Long> used = containers.byNetwork(network)
+				.filter((one) -> one.isRunning() || !one.has(ReplicaTrait.ONE_OFF))
+				.collect(Collectors.groupingBy(ContainerEntry::node, Collectors.counting()));
+			copies.forEach((node, copy) -> {
+				if (this.order.addressIn(network).isEmpty() && used.getOrDefault(node, 0L) >= copy.capacity()) {
+					reasons.put(node, "its share of the network " + network + " has no free address");
+				}
+			});
+		});
 		return reasons;
 	}
 

@@ -301,8 +301,9 @@ public final class Placement implements MeterBinder {
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
 				new PlatformFilter(order), overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
 				new ReservationFilter(order, daemons, this.reservations));
-		remaining.apply(NodeStateFilter.withPath(remaining.nodes(),
+		remaining.apply(NodeStateFilter.avoiding(remaining.nodes(),
 				overlays.findCutOff(this.paths, home, this.index.containers())));
+		remaining.apply(NodeStateFilter.avoiding(remaining.nodes(), overlays.findFull(this.index.containers())));
 		remaining.apply(NodeStateFilter.withRoom(remaining.nodes()));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();

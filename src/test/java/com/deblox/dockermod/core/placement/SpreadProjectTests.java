@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.placement;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
@@ -64,6 +65,15 @@ class SpreadProjectTests {
 		finally {
 			this.cluster.nodeA.pool.undrain("a");
 		}
+	}
+
+	@Test
+	void candidatesWhenAShareIsFullAreTheOtherHostsUnlessOnlyThatOneIsPossible() {
+		IntStream.rangeClosed(1, 12).forEach((number) -> replica("worker", number, "b"));
+		assertThat(candidates("mail:192.0.2.7")).hasSize(3);
+		replica("worker", 13, "b");
+		assertThat(candidates("mail:192.0.2.7")).containsExactlyInAnyOrder(RoutingCluster.A, RoutingCluster.C);
+		assertThat(candidates("mail:192.0.2.7", "constraint:node==b")).containsExactly(RoutingCluster.B);
 	}
 
 	private void replica(String service, int number, String node) {
