@@ -174,8 +174,7 @@ abstract class BackupRun implements BackupSeries.Destination {
 		Fencing fencing = new Fencing(this.client, this.repository, snapshots);
 		this.side = fencing.side();
 		if (isReplaced()) {
-			fail("The cluster has replaced " + this.side.fences().getFirst().host()
-					+ ", which runs apart from it, so the backups of its old data do not count: switch that host off, or let it rejoin. If it is to go on as a cluster of its own, set up another repository");
+			fail(this.side.fences().getFirst().explain());
 			return false;
 		}
 		attempt("The cluster does not know what the repository has", () -> fencing.report(oldestReported()));

@@ -117,7 +117,9 @@ public final class BackupsCommand implements Callable<Integer> {
 	int run(@Mixin NightlyOptions options, @Option(names = "--unless-done",
 			description = "Skip what another run, as on a second host, has saved within the last 30 minutes, or 5 with --hourly") boolean unlessDone,
 			@Option(names = "--hourly",
-					description = "Make an hourly backup: stop no container, and skip the trials and the removal of old backups") boolean hourly) {
+					description = "Make an hourly backup: stop no container, and skip the trials and the removal of old backups") boolean hourly,
+			@Option(names = "--reclaim",
+					description = "First take the repository back from a cluster that was restored from it as an exercise, and has made backups") boolean reclaim) {
 		if (hourly && (Boolean.TRUE.equals(options.tries) || options.weeks != null)) {
 			throw new CommandException(ExitStatus.USAGE,
 					"An hourly backup has no trial, and removes nothing: leave out --try and --keep-weeks");
@@ -125,6 +127,9 @@ public final class BackupsCommand implements Callable<Integer> {
 		NightlyClient client = new NightlyClient(this.parent::node);
 		NightlySettings settings = options.addTo(settings());
 		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
+		if (reclaim && !options.dryRun) {
+			reclaim(client, repository(settings));
+		}
 		Supplier<BackupRun> runs = () -> {
 			BackupRun run = hourly ? new HourlyRun(client, settings, this.parent.environment(), output)
 					: new NightlyRun(client, settings, this.parent.environment(), output);
@@ -134,7 +139,15 @@ public final class BackupsCommand implements Callable<Integer> {
 			}
 			return run;
 		};
-		return options.dryRun ? runs.get().preview() : BackupRun.run(runs, unlessDone);
+		return options.dryRun ? runs.get().preview() : BackupRun.run(runs, unlessDone && !reclaim);
+	}
+
+	private void reclaim(NightlyClient client, Repository repository) {
+		RepositoryContents contents = repository.list();
+		repository.checkBelongsTo(client.clusterId(), contents.all());
+		say(new Fencing(client, repository, contents).reclaim()
+				? "The backups of this cluster count again, and further ones of the other cluster do not."
+				: "No other cluster has taken over " + repository + ".");
 	}
 
 	@Command(

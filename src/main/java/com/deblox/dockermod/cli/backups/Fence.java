@@ -32,6 +32,9 @@ record Fence(StoredBackup snapshot) {
 	/** Names a loss whose host was back in the cluster when the snapshot was made. */
 	static final String RETURNED = "returned";
 
+	/** Names a daemon of the cluster that has replaced all data of the host. */
+	static final String HEIR = "heir";
+
 	/** Leaves out the host, which a subject names only while another has its name. */
 	static String keyOf(BackupSubject subject) {
 		return String.join("/", subject.kind(), subject.owner(), subject.name());
@@ -58,6 +61,19 @@ record Fence(StoredBackup snapshot) {
 		return this.snapshot.values(COVERS);
 	}
 
+	/** Whether another cluster with the same id has taken the place of the host's. */
+	boolean coversAll() {
+		return this.snapshot.tags().contains(StoredBackup.tag(COVERS, ALL));
+	}
+
+	/** Tells a run behind this fence what to do. */
+	String explain() {
+		return coversAll()
+				? "Another cluster with the same id, as after 'dockermod cluster restore', has taken over the repository, so the backups of this one do not count: switch these hosts off. If the other cluster was only an exercise, run 'dockermod backups run --reclaim' here"
+				: "The cluster has replaced " + host()
+						+ ", which runs apart from it, so the backups of its old data do not count: switch that host off, or let it rejoin. If it is to go on as a cluster of its own, set up another repository";
+	}
+
 	/** Whether a backup can be of the data, from before or after its replacement. */
 	boolean concerns(StoredBackup backup) {
 		List<String> daemons = backup.values(DAEMON);
@@ -65,8 +81,8 @@ record Fence(StoredBackup snapshot) {
 				? this.snapshot.tags().contains(BY_NAME)
 						&& (backup.host().equals(host()) || backup.subject().equals(StoredBackup.CLUSTER))
 				: daemons.contains(daemon());
-		return isOfHost && (this.snapshot.tags().contains(StoredBackup.tag(COVERS, ALL))
-				|| this.snapshot.tags().contains(StoredBackup.tag(COVERS, keyOf(backup.subject()))));
+		return isOfHost
+				&& (coversAll() || this.snapshot.tags().contains(StoredBackup.tag(COVERS, keyOf(backup.subject()))));
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.ClusterHosts;
 import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
 
 /**
  * Keeps the {@link Fence}s of a repository in line with what the cluster knows. Only a
@@ -22,6 +23,8 @@ final class Fencing {
 
 	/** Linux limits the length of each argument. */
 	private static final int TAGS_AN_ARGUMENT = 200;
+
+	private static final String FORMER = "a former host";
 
 	private final NightlyClient client;
 
@@ -90,11 +93,47 @@ final class Fencing {
 		return add(Stream.concat(ofLosses(), ofFormerCluster()));
 	}
 
-	/** Notes that the restore of the cluster has taken replaced hosts into service. */
+	/** Notes that replaced hosts are in service again. */
 	void lift(List<Fence> fences) {
 		if (!fences.isEmpty()) {
 			write(fences.stream().map((fence) -> StoredBackup.tag(Fence.RETURNED, fence.loss())).distinct().toList());
 		}
+	}
+
+	/** Whether the next run replaces the cluster from whose backups this one comes. */
+	boolean replacesFormerCluster() {
+		return ofFormerCluster().anyMatch((wanted) -> !tagsOf(wanted).isEmpty());
+	}
+
+	/**
+	 * Takes the repository back from a cluster that has replaced this one, and returns
+	 * whether there was one. The fences of this cluster go last, so it can be repeated.
+	 */
+	boolean reclaim() {
+		side().fences().stream().filter((fence) -> !fence.coversAll()).findFirst().ifPresent((fence) -> {
+			throw new CommandException(ExitStatus.FAILED, fence.explain() + ". Nothing has changed");
+		});
+		List<Fence> own = this.snapshots.fences()
+			.stream()
+			.filter((fence) -> fence.coversAll() && this.hosts.members().contains(fence.daemon())
+					&& !hasReturned(fence))
+			.toList();
+		Map<String, String> names = namesIn(this.snapshots.backups().stream());
+		own.stream()
+			.flatMap((fence) -> fence.snapshot()
+				.values(Fence.HEIR)
+				.stream()
+				.filter((daemon) -> !this.hosts.members().contains(daemon))
+				// later than the restore, which would otherwise count as the host's
+				// return
+				.map((daemon) -> new Wanted(names.getOrDefault(daemon, FORMER), daemon, fence.lost() + 1, false,
+						List.of(Fence.ALL))))
+			.distinct()
+			.map(this::tagsOf)
+			.filter((tags) -> !tags.isEmpty())
+			.forEachOrdered(this::write);
+		lift(own);
+		return !own.isEmpty();
 	}
 
 	/** Tells the cluster when each replaced host has last written a backup. */
@@ -137,22 +176,26 @@ final class Fencing {
 	 * exercise makes none.
 	 */
 	private Stream<Wanted> ofFormerCluster() {
-		Map<String, String> names = new TreeMap<>();
-		if (!this.hosts.daemons().isEmpty()) {
-			for (StoredBackup one : this.snapshots.backups()) {
-				if (!one.time().isAfter(this.restored)) {
-					one.values(Fence.DAEMON).forEach((daemon) -> names.putIfAbsent(daemon, "a former host"));
-					if (!one.host().isEmpty() && !one.value(Fence.DAEMON).isEmpty()) {
-						names.put(one.value(Fence.DAEMON), one.host());
-					}
-				}
-			}
-		}
+		Map<String, String> names = namesIn(this.snapshots.backups()
+			.stream()
+			.filter((one) -> !this.hosts.daemons().isEmpty() && !one.time().isAfter(this.restored)));
 		return names.entrySet()
 			.stream()
 			.filter((former) -> !this.hosts.members().contains(former.getKey()))
 			.map((former) -> new Wanted(former.getValue(), former.getKey(), this.restored.toEpochMilli(), false,
 					List.of(Fence.ALL)));
+	}
+
+	/** Returns the host of each daemon whose data some backups have. */
+	private static Map<String, String> namesIn(Stream<StoredBackup> backups) {
+		Map<String, String> names = new TreeMap<>();
+		backups.forEachOrdered((one) -> {
+			one.values(Fence.DAEMON).forEach((daemon) -> names.putIfAbsent(daemon, FORMER));
+			if (!one.host().isEmpty() && !one.value(Fence.DAEMON).isEmpty()) {
+				names.put(one.value(Fence.DAEMON), one.host());
+			}
+		});
+		return names;
 	}
 
 	private boolean add(Stream<Wanted> wanted) {
@@ -178,6 +221,9 @@ final class Fencing {
 				StoredBackup.tag(Fence.DAEMON, wanted.daemon()), StoredBackup.tag(Fence.LOST, wanted.lost())));
 		if (wanted.byName()) {
 			tags.add(Fence.BY_NAME);
+		}
+		if (lacking.contains(Fence.ALL)) {
+			this.hosts.members().forEach((daemon) -> tags.add(StoredBackup.tag(Fence.HEIR, daemon)));
 		}
 		lacking.forEach((subject) -> tags.add(StoredBackup.tag(Fence.COVERS, subject)));
 		Fence fence = new Fence(new StoredBackup("", Instant.EPOCH, "", List.copyOf(tags)));

@@ -28,7 +28,8 @@ record HostSetup(Invocation parent) {
 		}
 		NightlySettings settings = create(given);
 		Repository repository = repository(settings);
-		repository.checkBelongsTo(cluster, repository.snapshots());
+		RepositoryContents contents = repository.list();
+		repository.checkBelongsTo(cluster, contents.backups());
 		checkUnattended(settings);
 		settings.findFormer()
 			.ifPresent((former) -> this.parent.err()
@@ -37,6 +38,10 @@ record HostSetup(Invocation parent) {
 		settings.write();
 		client.expect(true);
 		BackupOutput output = new BackupOutput(this.parent.out(), this.parent.err());
+		if (new Fencing(client, repository, contents).replacesFormerCluster()) {
+			output.warning(
+					"After the first backup of this restored cluster, new backups of the former one no longer count. If this is only an exercise, run 'dockermod backups disable' now.");
+		}
 		if (settings.location().startsWith("s3:") && settings.variables().containsKey(NightlySettings.SESSION_TOKEN)) {
 			output.warning("The key comes with " + NightlySettings.SESSION_TOKEN
 					+ ", so it is temporary, and the backups fail once it expires: unset that variable, export a permanent key, and repeat the setup.");

@@ -114,7 +114,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 				: restore.restoreProjects(names, new IngressCommand(command)::tryToStartProxies);
 		say((status != ExitStatus.SUCCESS) ? "Not everything is back: fix the errors, and repeat the command."
 				: this.withoutProjects ? "To restore the projects, repeat the command without --no-projects."
-						: "The cluster is back. To go on with its nightly backups, run 'dockermod backups setup "
+						: "The cluster is back. Unless this is an exercise, go on with its nightly backups: run 'dockermod backups setup "
 								+ settings + restore.formerOptions() + "'.");
 		return status;
 	}

@@ -175,8 +175,39 @@ class FencingTests {
 		run(this.apart, 0, HOUR);
 		this.cluster.projects.put("shop", "new rows");
 		run(this.cluster, 0, HOUR);
-		assertThat(run(this.apart, 4, HOUR)).contains("The cluster has replaced a");
+		assertThat(run(this.apart, 4, HOUR)).contains("has taken over the repository", "--reclaim");
 		assertRestores(Map.of("shop", "new rows"), "old");
+	}
+
+	@Test
+	void clusterReclaimsItsRepositoryFromAnExercise() {
+		this.cluster.losses.clear();
+		this.cluster.projects.clear();
+		run(this.apart, 0, "backups run");
+		run(this.cluster, 0, "cluster restore fake:storage");
+		assertThat(run(this.cluster, 0, "backups setup fake:storage")).contains("only an exercise");
+		this.host.nextNight();
+		run(this.cluster, 0, HOUR);
+		run(this.apart, 4, HOUR);
+		this.host.nextNight();
+		this.apart.projects.put("shop", "true rows");
+		assertThat(run(this.apart, 0, "backups run --reclaim")).contains("count again");
+		this.host.nextNight();
+		assertThat(run(this.cluster, 4, HOUR)).contains("has taken over the repository");
+		assertRestores(Map.of("shop", "true rows"), "old");
+		assertThat(run(this.apart, 0, HOUR + " --reclaim")).contains("No other cluster");
+		assertThat(this.apart.replacedWriters).containsEntry("b", this.host.now.toEpochMilli());
+		// a mistake can be undone in the same way
+		this.host.nextNight();
+		run(this.cluster, 0, HOUR + " --reclaim");
+		run(this.apart, 4, HOUR);
+	}
+
+	@Test
+	void hostThatARecoveryHasReplacedReclaimsNothing() {
+		saveBeforeAndAfterTheLoss();
+		assertThat(run(this.apart, 1, "backups run --reclaim")).contains("The cluster has replaced a");
+		run(this.apart, 4, HOUR);
 	}
 
 	@Test
