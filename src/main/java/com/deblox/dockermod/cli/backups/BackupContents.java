@@ -105,6 +105,11 @@ record BackupContents(StoredBackup backup) {
 		return this.backup.values("volume");
 	}
 
+	/** Returns the ports of the host that its start needs, as in {@code 80/tcp}. */
+	List<String> ports() {
+		return isToStart() ? this.backup.values("port") : List.of();
+	}
+
 	boolean hasExternalVolumes() {
 		return !this.backup.values("external").isEmpty();
 	}

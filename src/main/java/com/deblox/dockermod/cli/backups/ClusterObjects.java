@@ -67,6 +67,18 @@ record ClusterObjects(NodeClient node) {
 		return images;
 	}
 
+	/** Returns the ports that running containers publish. */
+	List<UsedPort> ports() {
+		return CliJson.printableCopy(this.node.get(DockerPath.of("containers", "json")))
+			.valueStream()
+			.flatMap((row) -> row.path("Ports")
+				.valueStream()
+				.map((port) -> new UsedPort(row.at("/Nodes/0").asString(""),
+						port.path("PublicPort").asInt(0) + "/" + CliJson.text(port, "Type"),
+						row.at("/Names/0").asString("").replaceFirst(".*/", ""))))
+			.toList();
+	}
+
 	List<String> ingressHosts() {
 		return this.node.get(DockerPath.of("cluster", "ingress")).path("hosts").findValuesAsString("name");
 	}
@@ -106,6 +118,10 @@ record ClusterObjects(NodeClient node) {
 
 	void createNetwork(JsonNode spec) {
 		this.node.exchange("POST", DockerPath.of("networks", "create"), spec);
+	}
+
+	/** A port, as in {@code 80/tcp}, and the container that has it. */
+	record UsedPort(String host, String port, String container) {
 	}
 
 	/** A host, with the bytes of its disk. */

@@ -61,6 +61,11 @@ public record HostLoss(String host, JsonNode json) {
 		return !this.json.path("parts").isEmpty();
 	}
 
+	/** Whether a project has gone on without the host. */
+	boolean isPartlyBack() {
+		return all().anyMatch((part) -> CliJson.text(part.json(), "state").equals("replaced"));
+	}
+
 	List<Part> parts() {
 		return all().filter(Part::isAwaited).toList();
 	}
@@ -130,14 +135,19 @@ public record HostLoss(String host, JsonNode json) {
 			return CliJson.texts(this.json, "services");
 		}
 
+		/** Whether its restore has ended with services that do not run. */
+		boolean isUnstarted() {
+			return !this.json.path("unstarted").isEmpty();
+		}
+
 		boolean ran() {
-			return !services().isEmpty() || is("jobsWait");
+			return !services().isEmpty() || isUnstarted() || is("jobsWait");
 		}
 
 		private boolean isAwaited() {
 			String state = CliJson.text(this.json, "state");
-			return !List.of("given-up", "returning").contains(state)
-					&& (!data().isEmpty() || !services().isEmpty() || (is("jobsWait") && !state.equals("replaced")));
+			return !List.of("given-up", "returning").contains(state) && (!data().isEmpty() || !services().isEmpty()
+					|| isUnstarted() || (is("jobsWait") && !state.equals("replaced")));
 		}
 
 		static String describe(List<JsonNode> data) {

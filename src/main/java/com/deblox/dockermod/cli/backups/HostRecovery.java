@@ -50,7 +50,12 @@ public final class HostRecovery {
 
 	private final Map<StoredBackup, String> passedOver = new LinkedHashMap<>();
 
+	private final Succession succession;
+
+	/** Gets the projects that have no home. */
 	private final String successor;
+
+	private final String heir;
 
 	private HostRecoveryPlan plan;
 
@@ -63,7 +68,6 @@ public final class HostRecovery {
 		this.client = new NightlyClient(command::node);
 		this.lease = new NightlyLease(LeaseHolder.RESTORE, this.client, environment.clock(), command.err());
 		HostLoss loss = readLoss();
-		this.successor = chooseSuccessor(successor);
 		this.repository = new Repository(
 				NightlySettings.of(Path.of(NightlySettings.FOLDER), environment).withPassword(environment), environment,
 				command.err());
@@ -77,6 +81,9 @@ public final class HostRecovery {
 				: new HostRepositories(List.of());
 		this.planner = (now) -> HostRecoveryPlan.of(now, all, at, skipped, environment.clock()).withoutOutdated(others);
 		this.plan = this.planner.apply(loss);
+		this.succession = Succession.read(this.client, host);
+		this.successor = this.succession.choose(successor, this.plan.homeless());
+		this.heir = this.succession.heir(this.successor, loss.isPartlyBack());
 		this.plan.backups()
 			.forEach((one) -> one.describeNewer(all, at, environment.clock())
 				.or(() -> others.describeNewer(one.subject(), one.time()))
@@ -101,31 +108,19 @@ public final class HostRecovery {
 		return DryRun.isLost(new DryRun(this.command).node(this.host));
 	}
 
-	private String chooseSuccessor(@Nullable String chosen) {
-		List<String> usable = this.client.objects()
-			.usableHosts()
-			.stream()
-			.sorted(Comparator.comparingLong(ClusterObjects.Host::diskFree).reversed())
-			.map(ClusterObjects.Host::name)
-			.toList();
-		return ((chosen != null) ? Stream.of(chosen)
-				: Stream.concat(Stream.of(this.host, this.client.successors().getOrDefault(this.host, "")),
-						usable.stream()))
-			.filter(usable::contains)
-			.findFirst()
-			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, usable.isEmpty()
-					? "No node takes containers: 'dockermod doctor' says how to fix that"
-					: "--successor is " + chosen + ", which takes no containers: name " + String.join(" or ", usable)));
-	}
-
 	/** Prints the plan, and returns the exit status that it expects. */
 	public int preview() {
 		this.output.say((this.successor.equals(this.host)
 				? "The new installation of " + this.host + " would get its projects back"
-				: this.successor + " would take the place of " + this.host)
+				: this.heir.equals(this.successor) ? this.successor + " would take the place of " + this.host
+						: this.heir + " keeps the place of " + this.host + ", and " + this.successor
+								+ " would get what is not back yet")
 				+ (this.client.objects().ingressHosts().equals(List.of(this.host)) ? ", and serve the domains." : "."));
 		RecoveryTable table = new RecoveryTable();
 		seriesFor(table).preview(this.plan.backups());
+		this.plan.homeless()
+			.forEach((one) -> this.succession.findObstacle(one, this.successor)
+				.ifPresent((obstacle) -> note(table, one.backup().subject(), Result.WOULD_FAIL, obstacle)));
 		List<String> living = this.client.objects().volumes();
 		this.plan.restores()
 			.forEach((backup, part) -> part.sources()
@@ -148,7 +143,7 @@ public final class HostRecovery {
 		return this.lease.holdDuring(() -> {
 			// the host can have returned during the question, or the wait for the lease
 			readLoss();
-			this.client.addSuccessors(Map.of(this.host, this.successor));
+			this.client.addSuccessors(Map.of(this.host, this.heir));
 			if (this.client.objects().hosts().contains(this.host) && isLost()) {
 				this.command.node().post(DockerPath.of("cluster", "nodes", this.host, "unregister"));
 				this.output.say(this.host + " is unregistered.");
@@ -213,11 +208,7 @@ public final class HostRecovery {
 	private RestoreSeries seriesFor(RecoveryTable table) {
 		Map<String, String> hosts = new HashMap<>();
 		// a project that has a home finds its hosts by its own rules
-		this.plan.restores().forEach((backup, part) -> {
-			if (!part.is("hasHome")) {
-				hosts.put(backup.host(), this.successor);
-			}
-		});
+		this.plan.homeless().forEach((one) -> hosts.put(one.host(), this.successor));
 		return new RestoreSeries(this.client, this.lease, this.output, table, this.plan.backups(),
 				this.passedOver.keySet(), hosts);
 	}
@@ -251,6 +242,11 @@ public final class HostRecovery {
 
 	private NightlyClient.Restored upload(BackupContents contents, List<String> shared, HostLoss.Part part) {
 		StoredBackup backup = contents.backup();
+		if (!part.is("hasHome")) {
+			this.succession.findObstacle(contents, this.successor).ifPresent((obstacle) -> {
+				throw new CommandException(ExitStatus.FAILED, obstacle);
+			});
+		}
 		this.output.say("Restoring " + backup.describe() + " …");
 		if (contents.isToStart() && part.is("hasHome")) {
 			return this.client.fill(this.repository.open(backup));

@@ -38,10 +38,10 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 		List<HostLoss.Part> starts = new ArrayList<>();
 		List<BackupSubject> containers = new ArrayList<>();
 		for (HostLoss.Part part : loss.parts()) {
-			if (part.is("hasReplicas") && part.data().isEmpty()) {
+			if (part.is("hasReplicas") && part.data().isEmpty() && !part.isUnstarted()) {
 				starts.add(part);
 			}
-			else if (part.isProject() && part.is("active")) {
+			else if (part.isProject() && (part.is("active") || part.isUnstarted())) {
 				wanted.put(part.subject(), part);
 			}
 			else {
@@ -125,6 +125,15 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 		List<StoredBackup> backups = new ArrayList<>(this.restores.keySet());
 		RecoveryPlan.sort(backups);
 		return backups;
+	}
+
+	/** Returns the backups whose projects have no home, and so go to the successor. */
+	List<BackupContents> homeless() {
+		return this.restores.entrySet()
+			.stream()
+			.filter((one) -> !one.getValue().is("hasHome"))
+			.map((one) -> new BackupContents(one.getKey()))
+			.toList();
 	}
 
 	/** Says how old each backup that comes back is, and which deploy it takes back. */

@@ -141,6 +141,11 @@ public final class ProjectCatalog {
 		return saved(this.store.find(project));
 	}
 
+	/** Whether its last deploy or restore has failed. It answers from memory. */
+	public boolean hasFailed(ProjectId project) {
+		return this.history.findOpenFailure(project).isPresent();
+	}
+
 	/**
 	 * Returns the services that the last deploy has left, each with the number of its
 	 * replicas that had anonymous volumes.

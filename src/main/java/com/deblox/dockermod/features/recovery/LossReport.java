@@ -8,10 +8,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -108,6 +110,7 @@ public final class LossReport {
 					.distinct()
 					.sorted()
 					.toList(),
+				findUnstarted(part, entries),
 				!part.containers().isEmpty() || entries.stream().anyMatch(ProjectEntry::isActive), hasReplicas,
 				!part.home() || hasReplicas
 						|| entries.stream()
@@ -123,6 +126,35 @@ public final class LossReport {
 					.orElse(null));
 	}
 
+	/**
+	 * Finds the services that a restore has failed to start. What somebody has stopped
+	 * after a successful deploy is not among them.
+	 */
+	private List<String> findUnstarted(LostPart part, List<ProjectEntry> entries) {
+		boolean neededRestore = !part.data().isEmpty() || part.survivors().isEmpty();
+		if (part.state() != LostPart.State.REPLACED || !neededRestore
+				|| entries.stream().noneMatch((entry) -> this.inventory.catalog().hasFailed(entry.id()))) {
+			return List.of();
+		}
+		List<String> working = entries.stream()
+			.flatMap((entry) -> entry.containers().stream())
+			.filter(LossReport::works)
+			.map((one) -> one.labels().getOrDefault(Labels.SERVICE, ""))
+			.toList();
+		return part.containers()
+			.stream()
+			.filter((one) -> one.ran() && !working.contains(one.service()))
+			.map(LostPart.Container::service)
+			.distinct()
+			.sorted()
+			.toList();
+	}
+
+	private static boolean works(ContainerEntry replica) {
+		return replica.isRunning() && !replica.has(ReplicaTrait.ONE_OFF)
+				&& (replica.health() == null || "healthy".equals(replica.health()));
+	}
+
 	/** Clients read the names of these records, which {@code openapi.json} explains. */
 	record Losses(List<Part> parts, boolean answers, List<String> olderNodes) {
 	}
@@ -130,8 +162,8 @@ public final class LossReport {
 	/** What one host had of one project. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Part(String dockerInstance, String project, String owner, String state, List<Missing> data,
-			List<String> services, boolean active, boolean hasReplicas, boolean hasHome, boolean jobsWait,
-			boolean separate, @Nullable String backup, @Nullable String deployed) {
+			List<String> services, List<String> unstarted, boolean active, boolean hasReplicas, boolean hasHome,
+			boolean jobsWait, boolean separate, @Nullable String backup, @Nullable String deployed) {
 	}
 
 	/** Data that is not back. */

@@ -78,6 +78,20 @@ class HostRecoveryPlanTests {
 			.allMatch((line) -> line.contains("lacks what was written since"));
 	}
 
+	@Test
+	void projectWhoseStartHasFailedIsPlannedAgainAtItsHome() {
+		HostLoss later = new HostLoss("b", CliJson
+			.read("""
+					{"parts": [{"project": "wiki", "state": "replaced", "active": true, "hasReplicas": true},
+					{"project": "shop", "state": "replaced", "hasReplicas": true, "hasHome": true, "unstarted": ["db"]}]}"""));
+		HostRecoveryPlan plan = HostRecoveryPlan.of(later, this.backups, "latest", List.of(),
+				Clock.fixed(NOON, ZoneOffset.UTC));
+		assertThat(plan.backups()).singleElement().matches((one) -> new BackupContents(one).isToStart(), "starts");
+		assertThat(plan.starts()).isEmpty();
+		assertThat(plan.homeless()).isEmpty();
+		assertThat(List.of(this.loss, later)).map(HostLoss::isPartlyBack).containsExactly(false, true);
+	}
+
 	private HostRecoveryPlan plan(List<String> skipped) {
 		return HostRecoveryPlan.of(this.loss, this.backups, "latest", skipped, Clock.fixed(NOON, ZoneOffset.UTC));
 	}

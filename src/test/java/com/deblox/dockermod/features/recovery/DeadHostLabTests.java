@@ -283,6 +283,33 @@ class DeadHostLabTests extends LabTests {
 				"node2,complete", "node3,replaced", "node1,complete");
 	}
 
+	@Test
+	@Tag("release-outages")
+	void repeatedRecoveryFailsUntilEachProjectRunsAndKeepsItsSuccessor() throws IOException {
+		String file = "services: {db: {IDLE, volumes: ['data:/d'], %s}}\nvolumes: {data: {}}";
+		deploy(node1, "site", "node3", file.formatted("ports: ['18080:80']"));
+		deploy(node1, "pinned", "node3",
+				file.formatted("ports: ['18081:80'], environment: ['constraint:node==node3']"));
+		sh("pinned-db-1", "echo rows >/d/rows");
+		run(0, "backups run");
+		lose("kill-host");
+		MoveLab.onDaemon("node2", "run -d --name seen -p 18080:80 busybox sleep 100000");
+		// no list shows the port of a container in the host's network
+		MoveLab.onDaemon("node2", "run -d --name unseen --network host busybox httpd -f -p 18081");
+		assertThat(run(0, "nodes recover node3 --dry-run")).contains("node1 would take the place");
+		assertThat(run(4, "nodes recover node3 --successor node2 --yes")).contains("seen has the port 18080/tcp",
+				"--successor node1", "pinned does not run");
+		assertThat(run(4, "nodes recover node3 --successor node1 --yes")).contains("node2 keeps the place")
+			.containsPattern("site .* node1 +restored")
+			.doesNotContain("are back");
+		MoveLab.onDaemon("node2", "run --rm -v pinned_data:/d busybox sh -c", "echo later >>/d/rows");
+		MoveLab.onDaemon("node2", "rm -f seen unseen");
+		assertThat(run(0, "nodes recover node3 --yes")).contains("are back").doesNotContain("different times");
+		assertThat(MoveLab.onDaemon("node2", "exec pinned-db-1 cat /d/rows").lines()).containsExactly("rows", "later");
+		DeployLab.docker("stop", "pinned-db-1");
+		assertThat(run(0, "nodes recover node3 --yes")).doesNotContain("Restoring");
+	}
+
 	private void lose(String verb) {
 		breaks(verb, "node3");
 		await(90).until(() -> Stream.of(node1, node2).allMatch((node) -> node.stateOf("node3").equals("lost")));

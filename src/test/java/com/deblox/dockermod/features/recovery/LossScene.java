@@ -30,7 +30,10 @@ import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.failover.HostProbes;
+import org.jspecify.annotations.Nullable;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
@@ -69,11 +72,15 @@ final class LossScene {
 	final ProjectDirectory directory = new ProjectDirectory(new ProjectHomes(this.nodes, this.index, this.resources),
 			this.stored);
 
+	final ProjectCatalog catalog = mock();
+
 	final LostParts parts;
 
 	final LossWatch watch;
 
 	final LossProblems problems;
+
+	final LossReport report;
 
 	private final Map<NodeName, Node> known = new TreeMap<>();
 
@@ -90,11 +97,14 @@ final class LossScene {
 		this.parts = new LostParts(new MemoryMap<LostPart>().map, this.nodes, this.index, this.resources, clock);
 		PlacementProperties placement = mock();
 		given(placement.isShared("/mnt/nfs")).willReturn(true);
-		this.watch = new LossWatch(this.nodes,
-				new HostInventory(this.directory, this.index, this.resources, mock(), placement), this.parts,
-				this.holds, mock());
+		HostInventory inventory = new HostInventory(this.directory, this.index, this.resources, this.catalog,
+				placement);
+		this.watch = new LossWatch(this.nodes, inventory, this.parts, this.holds, mock());
 		this.problems = new LossProblems(this.nodes, this.parts, this.watch, this.resources, this.index, this.backups,
 				clock);
+		HostProbes probes = mock();
+		given(probes.nodes()).willReturn(this.nodes);
+		this.report = new LossReport(inventory, this.parts, this.problems, probes);
 		List.of("a", "b").forEach((name) -> see(name, NodeState.UP));
 		replica("web-1", "a", "c");
 		bringBack();
@@ -137,11 +147,15 @@ final class LossScene {
 	}
 
 	void replica(String name, String host, String home, String... files) {
+		replica(name, host, home, "running", null, List.of(files));
+	}
+
+	void replica(String name, String host, String home, String state, @Nullable String health, List<String> files) {
 		this.containers.put(id(name, host),
-				new ContainerEntry(id(name, host), new NodeName(host), List.of("shop-" + name), "alpine", "running",
-						null, null, 0,
+				new ContainerEntry(id(name, host), new NodeName(host), List.of("shop-" + name), "alpine", state, health,
+						null, 0,
 						Map.of(Labels.PROJECT, "shop", Labels.SERVICE, name.split("-", 2)[0], Labels.HOME, home), 1,
-						List.of(), List.of(files)));
+						List.of(), files));
 	}
 
 	static String id(String name, String host) {

@@ -94,6 +94,15 @@ public final class DeployHistory {
 	}
 
 	/**
+	 * Finds the last deploy if it has failed, and nobody has removed the project since.
+	 */
+	public Optional<Deploy> findOpenFailure(ProjectId project) {
+		return ended(project).stream()
+			.findFirst()
+			.filter((last) -> Stream.ofNullable(last.failure()).anyMatch(DeployReport.Failure::open));
+	}
+
+	/**
 	 * Notes why a deploy has failed, and forgets the failures for which there is no room.
 	 */
 	public void noteFailure(Deploy begun, String error, String log) {

@@ -23,10 +23,8 @@ public final class FailedDeploys implements ProblemSource {
 			.filter((deploy) -> deploy.failure() != null)
 			.map(Deploy::project)
 			.distinct()
-			.flatMap((project) -> this.history.ended(project).stream().limit(1))
-			.flatMap((last) -> Stream.ofNullable(last.failure())
-				.filter(DeployReport.Failure::open)
-				.map((failure) -> describe(last, failure)))
+			.flatMap((project) -> this.history.findOpenFailure(project).stream())
+			.flatMap((last) -> Stream.ofNullable(last.failure()).map((failure) -> describe(last, failure)))
 			.toList();
 	}
 
