@@ -91,7 +91,9 @@ public final class BackupsCommand implements Callable<Integer> {
 
 	@Command(
 			description = "Lets this host, or over ssh two servers, back up the cluster each night. It creates the repository and prints its password, or opens an existing one. Repeat it to change an option, as with --try=false: the others stay.")
-	int setup(@Parameters(paramLabel = "REPOSITORY", description = REPOSITORY_HELP) String location,
+	int setup(
+			@Parameters(arity = "0..1", paramLabel = "REPOSITORY",
+					description = REPOSITORY_HELP + " (default: that of the last setup)") @Nullable String location,
 			@Option(names = "--password-file", paramLabel = "FILE",
 					description = PASSWORD_HELP) @Nullable Path passwordFile,
 			@Option(names = "--hourly",
@@ -106,9 +108,9 @@ public final class BackupsCommand implements Callable<Integer> {
 			return new ServersSetup(servers(), location, change).run(passwordFile, options.dryRun);
 		}
 		DryRun.checkCreatable(folder());
-		new HostSetup(this.parent).run(
-				change.apply(NightlySettings.at(location, passwordFile, folder(), this.parent.environment())),
-				options.dryRun);
+		new HostSetup(this.parent).run(change.apply(NightlySettings.at(
+				(location != null) ? location : NightlySettings.of(folder(), this.parent.environment()).location(),
+				passwordFile, folder(), this.parent.environment())), options.dryRun);
 		return ExitStatus.SUCCESS;
 	}
 

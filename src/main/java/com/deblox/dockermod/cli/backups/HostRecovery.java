@@ -320,7 +320,7 @@ public final class HostRecovery {
 			this.output.say("- Point the DNS records of your domains only at " + String.join(", ", serving) + ".");
 		}
 		this.output.say("- If " + this.host
-				+ " made backups, repeat 'dockermod backups setup', so that two servers make them again.");
+				+ " made backups, run 'dockermod backups setup' on your laptop, so that two servers make them again.");
 		if (!this.client.objects().hosts().contains(this.host)) {
 			this.output.say("- Give another address to the clients that used ports of " + this.host
 					+ ", such as docker contexts and CI.");

@@ -26,9 +26,11 @@ import org.jspecify.annotations.Nullable;
  * until the loss of one does no harm. The first server's password and options count for
  * all.
  *
+ * @param named {@code null} keeps the repository and the credentials that the servers
+ * have
  * @param change applies the options of the command
  */
-record ServersSetup(BackupServers servers, String location, UnaryOperator<NightlySettings> change) {
+record ServersSetup(BackupServers servers, @Nullable String named, UnaryOperator<NightlySettings> change) {
 
 	private static final int ENOUGH = 2;
 
@@ -37,15 +39,46 @@ record ServersSetup(BackupServers servers, String location, UnaryOperator<Nightl
 					NightlySettings.HOURLY, "--hourly", NightlySettings.TIME, "--time"));
 
 	int run(@Nullable Path passwordFile, boolean dryRun) {
-		NightlySettings wanted = settings(Map.of(NightlySettings.REPOSITORY, this.location));
-		if (wanted.localFolder().isPresent() && !this.location.matches("(local:)?/.*")) {
-			throw new CommandException(ExitStatus.USAGE, "The folder " + this.location
-					+ " would lie on the servers: write its whole path, as in /srv/backups");
+		// a wrong option needs no login
+		settings(Map.of());
+		if (this.named == null) {
+			Map<SetupServer, Map<String, String>> known = logIn();
+			String location = findLocation(known);
+			Map<String, String> given = new TreeMap<>();
+			if (passwordFile != null) {
+				given.putAll(NightlySettings.toSend(location, passwordFile, command().environment()));
+				given.keySet().retainAll(List.of(NightlySettings.PASSWORD));
+			}
+			return run(location, given, known, dryRun);
 		}
-		Map<String, String> given = NightlySettings.toSend(this.location, passwordFile, command().environment());
-		Map<SetupServer, Map<String, String>> known = logIn();
-		List<SetupServer> chosen = choose(known);
-		List<String> arguments = arguments(settings(known.getOrDefault(chosen.getFirst(), Map.of())));
+		if (settingsAt(this.named).localFolder().isPresent() && !this.named.matches("(local:)?/.*")) {
+			throw new CommandException(ExitStatus.USAGE,
+					"The folder " + this.named + " would lie on the servers: write its whole path, as in /srv/backups");
+		}
+		return run(this.named, NightlySettings.toSend(this.named, passwordFile, command().environment()), logIn(),
+				dryRun);
+	}
+
+	private String findLocation(Map<SetupServer, Map<String, String>> known) {
+		List<String> locations = known.values()
+			.stream()
+			.flatMap((one) -> Stream.ofNullable(one.get(NightlySettings.REPOSITORY)))
+			.distinct()
+			.toList();
+		if (locations.size() != 1) {
+			throw new CommandException(ExitStatus.USAGE,
+					(locations.isEmpty() ? "No server that this command reaches has a repository"
+							: "The servers have different repositories")
+							+ ": name one, as in 'dockermod backups setup /srv/backups'");
+		}
+		return locations.getFirst();
+	}
+
+	private int run(String location, Map<String, String> given, Map<SetupServer, Map<String, String>> known,
+			boolean dryRun) {
+		NightlySettings wanted = settingsAt(location);
+		List<SetupServer> chosen = choose(location, known);
+		List<String> arguments = arguments(location, settings(known.getOrDefault(chosen.getFirst(), Map.of())));
 		if (!given.isEmpty()) {
 			output().say("The servers " + (dryRun ? "would store " : "store ") + String.join(", ", given.keySet())
 					+ " from this machine.");
@@ -97,19 +130,19 @@ record ServersSetup(BackupServers servers, String location, UnaryOperator<Nightl
 	}
 
 	/** A server that has this repository comes first, because it knows the password. */
-	private List<SetupServer> choose(Map<SetupServer, Map<String, String>> known) {
+	private List<SetupServer> choose(String location, Map<SetupServer, Map<String, String>> known) {
 		return known.entrySet()
 			.stream()
 			.sorted(Map.Entry.comparingByValue(Comparator
-				.comparing((Map<String, String> one) -> !this.location.equals(one.get(NightlySettings.REPOSITORY)))
+				.comparing((Map<String, String> one) -> !location.equals(one.get(NightlySettings.REPOSITORY)))
 				.thenComparing(Map::isEmpty)))
 			.limit(Math.max(ENOUGH, known.values().stream().filter((one) -> !one.isEmpty()).count()))
 			.map(Map.Entry::getKey)
 			.toList();
 	}
 
-	private List<String> arguments(NightlySettings settings) {
-		List<String> words = new ArrayList<>(List.of("backups", "setup", this.location));
+	private List<String> arguments(String location, NightlySettings settings) {
+		List<String> words = new ArrayList<>(List.of("backups", "setup", location));
 		OPTIONS.forEach((name, option) -> Optional.ofNullable(settings.variables().get(name))
 			.ifPresent((value) -> words.add(option + "=" + value)));
 		return this.servers.withDirectory(words);
@@ -152,6 +185,10 @@ record ServersSetup(BackupServers servers, String location, UnaryOperator<Nightl
 			}
 		}
 		output().say("The backups are set up on " + BackupServers.join(chosen) + ".");
+	}
+
+	private NightlySettings settingsAt(String location) {
+		return settings(Map.of(NightlySettings.REPOSITORY, location));
 	}
 
 	private NightlySettings settings(Map<String, String> variables) {

@@ -4,10 +4,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +27,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Knows which hosts make backups, and where to. It finds the hourly backups that are
- * overdue, and the backups that would be lost with their data. Thread-safe.
+ * overdue, the backups that would be lost with their data, and a host that is left alone
+ * with them. Thread-safe.
  */
 public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) implements ProblemSource {
 
@@ -44,7 +48,7 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 	List<Map<String, Object>> describe() {
 		return this.records.setups()
 			.stream()
-			.filter((one) -> this.nodes.member(hostOf(one)) != null)
+			.filter((one) -> this.nodes.member(hostOf(one)) != null && !isGone(one))
 			.map((one) -> Map.<String, Object>of("dockerInstance", hostOf(one).value(), "storage",
 					setupOf(one).storage(), "saved", setupOf(one).saved()))
 			.toList();
@@ -53,14 +57,28 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 	/** Notes what a command says of this host. A missing field stays as it is. */
 	void report(JsonNode fields) {
 		long now = this.clock.millis();
-		this.records.change(new BackupSubject("host", self(), "", ""),
-				(last) -> new BackupRecord(last.subject(), Math.max(now, last.changed() + 1),
-						fields.has("storage") ? now : last.completed(), "", null, null, null,
-						fields.path("disabled").asBoolean(false) ? null : changed(last.setup(), fields, now)));
+		boolean isDisabled = fields.path("disabled").asBoolean(false);
+		if (isDisabled) {
+			// a later setup begins without the hosts that have gone
+			this.records.setups()
+				.stream()
+				.filter(this::isGone)
+				.forEach((gone) -> this.records.change(gone.subject(), (last) -> changed(last, now, 0, null)));
+		}
+		this.records.change(new BackupSubject("host", self(), "", ""), (last) -> {
+			boolean isOwn = last.setup() != null && !isGone(last);
+			return changed(last, now, fields.has("storage") ? now : isOwn ? last.completed() : 0,
+					isDisabled ? null
+							: changed(isOwn ? setupOf(last) : new BackupRecord.Setup("", now, 0, "", Map.of(), null),
+									fields, now));
+		});
 	}
 
-	private static BackupRecord.Setup changed(BackupRecord.@Nullable Setup last, JsonNode fields, long now) {
-		BackupRecord.Setup before = (last != null) ? last : new BackupRecord.Setup("", now, 0, "", Map.of());
+	private static BackupRecord changed(BackupRecord last, long now, long used, BackupRecord.@Nullable Setup setup) {
+		return new BackupRecord(last.subject(), Math.max(now, last.changed() + 1), used, "", null, null, null, setup);
+	}
+
+	private BackupRecord.Setup changed(BackupRecord.Setup before, JsonNode fields, long now) {
 		String storage = fields.path("storage").asString(before.storage());
 		String error = fields.path("hourError").asString(before.error());
 		boolean hourly = fields.path("hourly").asBoolean(before.hour() > 0);
@@ -71,7 +89,19 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 						? fields.path("saved")
 							.propertyStream()
 							.collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asLong(0)))
-						: storage.equals(before.storage()) ? before.saved() : Map.of());
+						: storage.equals(before.storage()) ? before.saved() : Map.of(),
+				daemonOf(this.nodes.self()).orElse(before.daemon()));
+	}
+
+	private Optional<String> daemonOf(NodeName host) {
+		return Optional.ofNullable(this.nodes.find(host)).map(Node::engine).map((engine) -> engine.id());
+	}
+
+	/** Whether the host has left the cluster, or a new installation has its name. */
+	private boolean isGone(BackupRecord host) {
+		String daemon = setupOf(host).daemon();
+		return this.nodes.find(hostOf(host)) == null
+				|| (daemon != null && !daemon.equals(daemonOf(hostOf(host)).orElse(daemon)));
 	}
 
 	@Override
@@ -82,12 +112,30 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 			return List.of();
 		}
 		List<NodeName> living = this.nodes.all().stream().filter((node) -> !node.isLost()).map(Node::name).toList();
-		List<BackupRecord> active = all.stream().filter((one) -> living.contains(hostOf(one))).toList();
+		List<BackupRecord> active = all.stream().filter((one) -> living.contains(hostOf(one)) && !isGone(one)).toList();
 		// a lost host is missed here only if no other one goes on
 		return Stream
-			.concat((active.isEmpty() ? all : active).stream().flatMap((one) -> overdue(one, living)),
-					besideData(active))
+			.of((active.isEmpty() ? all : active).stream().flatMap((one) -> overdue(one, living)), besideData(active),
+					leftAlone(all, living))
+			.flatMap(Function.identity())
 			.toList();
+	}
+
+	/** A host that is only lost has a problem of its own, and can come back. */
+	private Stream<Problem> leftAlone(List<BackupRecord> all, List<NodeName> living) {
+		List<NodeName> left = all.stream().filter((one) -> !isGone(one)).map(BackupSetups::hostOf).toList();
+		if (left.size() != 1 || living.size() < 2 || !living.containsAll(left)) {
+			return Stream.empty();
+		}
+		return all.stream()
+			.filter(this::isGone)
+			.max(Comparator.comparingLong(BackupRecord::changed))
+			.stream()
+			.map((gone) -> Problem.of(Problem.Kind.BACKUP_HOST_LOST, left.getFirst(), left.getFirst().value(), "",
+					Instant.ofEpochMilli(gone.changed()),
+					"the former " + hostOf(gone)
+							+ " made them, too. To set up a second server again, run 'dockermod backups setup' in a context over ssh",
+					""));
 	}
 
 	private Stream<Problem> overdue(BackupRecord host, List<NodeName> living) {

@@ -123,7 +123,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
-			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST ->
+			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST, BACKUP_HOST_LOST ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			case STALE_PROXY -> "proxy/" + this.containerId;
@@ -215,6 +215,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 
 		JOB_FAILED("has a scheduled job that has not succeeded"),
+		BACKUP_HOST_LOST("is the only server that still makes backups"),
 		BACKUP_AT_RISK("would lose its backups with its host"), NOT_SPREAD("has all replicas of a service on one host");
 
 		private final String words;

@@ -41,7 +41,7 @@ class HourlyRunTests {
 
 	@Test
 	void repeatedSetupKeepsItsOptionsAndNamesWhatStaysNightly() {
-		assertThat(this.host.run(0, "backups setup fake:storage"))
+		assertThat(this.host.run(0, "backups setup"))
 			.contains("The project wiki is saved only at night", "wiki-db-1", "dockermod.backup")
 			.doesNotContain("shop");
 		assertThat(this.host.run(2, "backups setup fake:storage --time 24:00")).contains("as in 04:30");

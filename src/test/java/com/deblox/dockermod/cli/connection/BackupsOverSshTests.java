@@ -193,6 +193,20 @@ class BackupsOverSshTests {
 	}
 
 	@Test
+	void setupWithoutArgumentsCopiesTheSurvivorAndNothingOfTheLaptop() throws IOException {
+		assertThat(this.laptop.run("backups setup")).isEqualTo(2);
+		assertThat(this.laptop.err).contains("has a repository: name one");
+		this.laptop.variables.put("AWS_TEST", "personal");
+		this.laptop.write("c/nightly.env", "export RESTIC_REPOSITORY='s3:storage/bucket'\n");
+		this.laptop.succeed("backups setup");
+		assertThat(this.laptop.out).contains("set up on admin@c and admin@a.").doesNotContain("from this machine");
+		assertThat(file("a/nightly.env")).content().contains("s3:storage/bucket");
+		this.laptop.write("b/nightly.env", "export RESTIC_REPOSITORY='/srv'\n");
+		assertThat(this.laptop.run("backups setup")).isEqualTo(2);
+		assertThat(this.laptop.err).contains("different repositories");
+	}
+
+	@Test
 	void setupNamesTheKeysForSftpAndWorksOnceTheStorageHasThem() throws IOException {
 		this.laptop.program("ssh-keygen", """
 				key=~/.ssh/id_ed25519

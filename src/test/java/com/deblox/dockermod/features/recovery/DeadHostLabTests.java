@@ -217,16 +217,23 @@ class DeadHostLabTests extends LabTests {
 				"services: {db: {IDLE, volumes: ['data:/d']}}\nvolumes: {data: {}}");
 		sh("notes-db-1", "echo rows >/d/rows");
 		run(0, "backups run");
+		node3.send("POST", "/cluster/backups/report", "{\"setup\": {\"storage\": \"\"}}");
 		lose("kill-host");
 		try {
 			lab.run("start-host", "node3", "--plain");
 			awaitWhole();
 			await(30).untilAsserted(() -> assertThat(problems("data-lost")).contains("notes_data"));
+			assertThat(node1.send("GET", "/cluster/backups/nightly")
+				.json()
+				.path("hosts")
+				.findValuesAsString("dockerInstance")).contains("node1").doesNotContain("node3");
+			assertThat(problems("backup-host-lost")).contains("the former node3");
 			assertThat(notes.tryDeploy("--from-checkout").err()).contains("has lost the volume notes_data");
 			run(0, "nodes recover node3 --yes");
 			assertThat(MoveLab.onDaemon("node3", "exec notes-db-1 cat /d/rows")).isEqualTo("rows");
 		}
 		finally {
+			node1.send("POST", "/cluster/backups/report", "{\"setup\": {\"disabled\": true}}");
 			lab.run("kill-host", "node3");
 			lab.run("start-host", "node3");
 		}

@@ -34,7 +34,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 
 	/** These stay while all runs, until somebody acts or a later attempt succeeds. */
 	private static final Set<String> LASTING = Set.of("deploy-failed", "backup-failed", "restore-failed", "job-failed",
-			"data-set-aside", "not-spread");
+			"data-set-aside", "not-spread", "backup-host-lost");
 
 	/** Checks all rules through one node. */
 	void check(LabNode node) {

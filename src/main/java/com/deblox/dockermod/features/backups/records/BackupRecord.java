@@ -112,8 +112,12 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * @param error why its last hourly run was not complete, or an empty string
 	 * @param saved the time of each project's last complete backup in the repository, by
 	 * the key of its subject
+	 * @param daemon tells the host from a new installation under its name; {@code null}
+	 * if an older node has written the record
 	 */
-	public record Setup(String storage, long since, long hour, String error, Map<String, Long> saved) {
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record Setup(String storage, long since, long hour, String error, Map<String, Long> saved,
+			@Nullable String daemon) {
 
 		public Setup {
 			error = shortened(error);
