@@ -4,6 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -17,15 +23,22 @@ import org.jspecify.annotations.Nullable;
  * The package's timers for the nightly and the hourly backup.
  *
  * @param units the folder for changes of systemd's units
+ * @param clock has the time zone of the host
  */
-record BackupTimers(NodeService service, Path units) {
+record BackupTimers(NodeService service, Path units, Clock clock) {
+
+	/** That of the package's timer. */
+	static final String DEFAULT_TIME = "03:00";
+
+	private static final int YEARS = 25;
 
 	private static final String NIGHTLY = "dockermod-nightly.timer";
 
 	private static final String HOURLY = "dockermod-hourly.timer";
 
 	BackupTimers(CliEnvironment environment) {
-		this(new NodeService(environment), Path.of("/etc/systemd/system"));
+		this(new NodeService(environment), Path.of("/etc/systemd/system"),
+				environment.clock().withZone(ZoneId.systemDefault()));
 	}
 
 	/**
@@ -41,7 +54,13 @@ record BackupTimers(NodeService service, Path units) {
 				// a running timer fires at once if the new time has passed since its last
 				// run
 				this.service.switchUnit(folder, NIGHTLY, false);
-				writeTime(time);
+				// the empty value removes the package's time, and those of 'systemctl
+				// edit'
+				write("time.conf", "OnCalendar=\nOnCalendar=" + time + "\n" + skippedNights(time));
+			}
+			else if (!skippedNights(DEFAULT_TIME).isEmpty()) {
+				// systemd reads this name before the files that set another time
+				write("default-time.conf", skippedNights(DEFAULT_TIME));
 			}
 		}
 		finally {
@@ -50,12 +69,27 @@ record BackupTimers(NodeService service, Path units) {
 		return this.service.switchUnit(folder, HOURLY, hourly);
 	}
 
-	/** The empty value removes the package's time, and those of 'systemctl edit'. */
-	private void writeTime(String time) {
+	/**
+	 * systemd skips a time that does not exist on the day on which summer time begins, so
+	 * each such night gets a line of its own.
+	 */
+	private String skippedNights(String time) {
+		LocalTime start = LocalTime.parse(time, DateTimeFormatter.ofPattern("H:mm"));
+		LocalDate today = LocalDate.now(this.clock);
+		return today.datesUntil(today.plusYears(YEARS))
+			.map(start::atDate)
+			.filter((night) -> this.clock.getZone().getRules().getValidOffsets(night).isEmpty())
+			.map((night) -> night.atZone(this.clock.getZone()))
+			.map((later) -> "OnCalendar=" + later.toLocalDate() + " " + later.toLocalTime() + "\n")
+			.collect(Collectors.joining());
+	}
+
+	private void write(String name, String lines) {
 		Path folder = this.units.resolve(NIGHTLY + ".d");
 		try {
-			Path file = Files.writeString(Files.createDirectories(folder).resolve("time.conf"),
-					"# Written by 'dockermod backups setup --time'.\n[Timer]\nOnCalendar=\nOnCalendar=" + time + "\n");
+			Path file = Files.writeString(Files.createDirectories(folder).resolve(name),
+					"# Written by 'dockermod backups setup'. A date is a night on which summer time begins.\n[Timer]\n"
+							+ lines);
 			Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 		}
 		catch (IOException ex) {

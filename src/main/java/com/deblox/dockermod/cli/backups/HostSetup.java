@@ -60,7 +60,7 @@ record HostSetup(Invocation parent) {
 		client.reportSetup(new Storage(settings), hourly);
 		say(hasTimers
 				? "This host backs up the cluster " + hours + "each night at "
-						+ Objects.requireNonNullElse(time, "03:00")
+						+ Objects.requireNonNullElse(time, BackupTimers.DEFAULT_TIME)
 						+ ". To make the first backup now, run 'dockermod backups run'."
 				: "This host has no timer of the package, so let cron run 'dockermod backups run --unless-done' each night"
 						+ (hourly ? ", and the same with --hourly each hour." : "."));

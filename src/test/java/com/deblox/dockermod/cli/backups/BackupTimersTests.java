@@ -7,14 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Map;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.host.NodeService;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +38,7 @@ class BackupTimersTests {
 				"""), PosixFilePermissions.fromString("rwx------"));
 		this.timers = new BackupTimers(new NodeService(new CliEnvironment(Map.of("PATH", home.toString()),
 				InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), false,
-				home, Clock.systemUTC())), home);
+				home, Clock.systemUTC())), home, Clock.systemUTC());
 	}
 
 	@Test
@@ -43,6 +48,27 @@ class BackupTimersTests {
 			.endsWith("[Timer]\nOnCalendar=\nOnCalendar=04:30\n");
 		assertThat(this.home.resolve("systemctl.log")).hasContent(
 				"disable dockermod-nightly.timer\nenable dockermod-nightly.timer\nenable dockermod-hourly.timer");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Europe/Helsinki, , default-time, 2027-03-28 04:00, 25",
+			"Europe/Berlin, 2:30, time, 2027-03-28 03:30, 25", "America/New_York, 02:00, time, 2027-03-14 03:00, 25",
+			"America/Santiago, 00:15, time, 2027-09-05 01:15, 25", "Europe/Berlin, 03:00, time, 03:00, 0" })
+	void nightThatSummerTimeSkipsBeginsAnHourLater(String zone, @Nullable String time, String file, String night,
+			int nights) throws IOException {
+		new BackupTimers(this.timers.service(), this.home,
+				Clock.fixed(Instant.parse("2027-01-01T12:00:00Z"), ZoneId.of(zone)))
+			.enable(this.home, time, false);
+		assertThat(Files.readAllLines(this.home.resolve("dockermod-nightly.timer.d/" + file + ".conf")))
+			.contains("OnCalendar=" + night)
+			.filteredOn((line) -> line.matches("OnCalendar=\\d{4}-.*"))
+			.hasSize(nights);
+	}
+
+	@Test
+	void defaultTimeIsThatOfThePackage() {
+		assertThat(Path.of("src/main/dist/dockermod-nightly.timer")).content()
+			.contains("OnCalendar=" + BackupTimers.DEFAULT_TIME + "\n");
 	}
 
 	@Test
