@@ -66,7 +66,16 @@ final class LossWatch implements AutoCloseable {
 	void recordIfLost(String name) {
 		Node host = this.nodes.get(name);
 		if (host.isLost()) {
-			this.inventory.of(host).forEach(this.parts::add);
+			List<LostPart> found = this.inventory.of(host);
+			found.forEach(this.parts::add);
+			if (found.isEmpty() && host.engine() != null
+					&& this.parts.open().noneMatch((part) -> host.name().equals(this.parts.hostOf(part)))) {
+				// it can still make backups of the cluster, which only a recorded loss
+				// fences
+				this.parts
+					.add(new LostPart(host.name().value(), host.engine().id(), "", "", host.since().toEpochMilli(),
+							false, List.of(), List.of(), List.of(), List.of(), LostPart.State.AWAITED, List.of(), 0));
+			}
 		}
 	}
 

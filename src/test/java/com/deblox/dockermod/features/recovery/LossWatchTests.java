@@ -80,6 +80,14 @@ class LossWatchTests {
 		assertThat(this.scene.parts.all()).isEmpty();
 	}
 
+	@Test
+	void hostWithoutContainersOrVolumesIsRecordedAndMissedByNothing() {
+		this.scene.unregister("b");
+		this.scene.watch.run();
+		assertThat(this.scene.parts.absent()).map(LostPart::daemon).containsExactly("engine-b");
+		assertThat(this.scene.problems.problems()).isEmpty();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "c,true", "b,false" })
 	void hostThatIsLostAfterItsUnregisterIsAProblemIfItHasPartsOfAProject(String host, boolean isProblem) {
