@@ -56,6 +56,7 @@ member_facts() {
   network_facts
   node_facts
   ! systemctl --quiet is-enabled dockermod-nightly.timer || echo backup=yes
+  [ ! -e /etc/dockermod/nightly.env ] || echo backup-settings=yes
   sed -n "s|^export RESTIC_REPOSITORY='\(/.*\)'$|backup-folder=\1|p" /etc/dockermod/nightly.env
   sed -n 's/^      - "\(.*\):[0-9]*"$/lists=\1/p' /etc/dockermod/cluster.yaml
   sed -n 's/^\([0-9.]*\):.*/lists=\1/p' /var/cache/dockermod/members || true

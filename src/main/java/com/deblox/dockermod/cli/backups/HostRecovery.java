@@ -123,13 +123,17 @@ public final class HostRecovery {
 				.ifPresent((obstacle) -> note(table, one.backup().subject(), Result.WOULD_FAIL, obstacle)));
 		List<String> living = this.client.objects().volumes();
 		this.plan.restores()
-			.forEach((backup, part) -> part.sources()
-				.stream()
-				.filter((name) -> living.contains(name) && new BackupContents(backup).volumes().contains(name))
-				.findFirst()
-				.ifPresent((name) -> note(table, backup.subject(), Result.WOULD_FAIL,
-						"A living host has a volume " + name + ": remove it if nobody needs it, or add "
-								+ RecoveryPlan.skipOption(backup.subject()))));
+			.forEach(
+					(backup, part) -> part.sources()
+						.stream()
+						.filter((name) -> living.contains(name) && new BackupContents(backup).volumes().contains(name))
+						.findFirst()
+						.ifPresent((name) -> note(table, backup.subject(), Result.WOULD_FAIL,
+								this.client.changing().contains(backup.subject())
+										? "A restore or a deploy of it is under way: repeat the command after its end"
+										: "A living host has a volume " + name
+												+ ": remove it if nobody needs it, or add "
+												+ RecoveryPlan.skipOption(backup.subject()))));
 		this.plan.starts().forEach((part) -> note(table, part.subject(), Result.PLANNED_START, ""));
 		return finish(table);
 	}
@@ -287,10 +291,7 @@ public final class HostRecovery {
 	private int finish(RecoveryTable table) {
 		this.plan.missing()
 			.forEach((one) -> note(table, one, Result.NO_BACKUP,
-					"The repository has no complete backup of it. Restore another archive with 'dockermod backups restore', "
-							+ (one.isProject() ? "or give its data up with 'dockermod backups create --forget "
-									+ one.project().asArguments() + "' and deploy it, " : "")
-							+ "or add " + RecoveryPlan.skipOption(one)));
+					HostRecoveryPlan.explainMissing(one, this.snapshots.finished())));
 		this.plan.containers()
 			.forEach((one) -> note(table, one, Result.NOT_STARTED,
 					"It ran outside a project, so no backup has its settings: start it as you did before, or add "

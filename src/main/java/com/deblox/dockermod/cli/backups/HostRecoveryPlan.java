@@ -127,6 +127,19 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 		return backups;
 	}
 
+	/** Says why no backup was chosen, and what to do. */
+	static String explainMissing(BackupSubject subject, List<StoredBackup> all) {
+		return all.stream()
+			.filter((one) -> one.isComplete() && one.subject().equals(subject))
+			.findFirst()
+			.map((first) -> "--at chooses none of its complete backups, of which the first is from " + first.shownTime()
+					+ ": name a later time, or leave the option out")
+			.orElse("The repository has no complete backup of it. Restore another archive with 'dockermod backups restore', "
+					+ (subject.isProject() ? "or give its data up with 'dockermod backups create --forget "
+							+ subject.project().asArguments() + "' and deploy it, " : "")
+					+ "or add " + RecoveryPlan.skipOption(subject));
+	}
+
 	/** Returns the backups whose projects have no home, and so go to the successor. */
 	List<BackupContents> homeless() {
 		return this.restores.entrySet()

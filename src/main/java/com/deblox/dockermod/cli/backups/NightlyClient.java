@@ -102,6 +102,10 @@ public final class NightlyClient {
 		return subjects(ask("GET", DockerPath.of("cluster", "backups"), null).path("subjects"));
 	}
 
+	List<BackupSubject> changing() {
+		return subjects(ask("GET", DockerPath.of("cluster", "backups"), null).path("changing"));
+	}
+
 	List<BackupSubject> restored() {
 		return subjects(show().path("restored"));
 	}

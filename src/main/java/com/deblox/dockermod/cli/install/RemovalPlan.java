@@ -38,7 +38,7 @@ record RemovalPlan(String address, @Nullable ListedNode node, @Nullable Facts le
 			.filter((one) -> one.name().equalsIgnoreCase(target) || one.address().equals(target))
 			.findFirst()
 			.orElse(null);
-		String address = (node != null) ? node.address() : findTrace(target, members, alone);
+		String address = (node != null) ? node.address() : findTrace(target, member, members, alone);
 		Facts leaver = findAt(address, members).or(() -> findAt(address, alone)).orElse(null);
 		List<String> refusals = new ArrayList<>();
 		Map<String, Facts> remaining = new LinkedHashMap<>();
@@ -66,7 +66,12 @@ record RemovalPlan(String address, @Nullable ListedNode node, @Nullable Facts le
 		return servers.stream().filter((server) -> server.hasAddress(address)).findFirst();
 	}
 
-	private static String findTrace(String target, List<Facts> members, List<Facts> alone) {
+	private static String findTrace(String target, Facts member, List<Facts> members, List<Facts> alone) {
+		List<String> unused = members.stream()
+			.flatMap((server) -> server.all("lists").stream())
+			.filter((address) -> member.nodes().stream().noneMatch((node) -> node.address().equals(address)))
+			.distinct()
+			.toList();
 		return members.stream()
 			.flatMap((server) -> Stream.concat(server.all("lists").stream(), server.all("admits").stream()))
 			.filter((address) -> address.equals(target)
@@ -74,7 +79,9 @@ record RemovalPlan(String address, @Nullable ListedNode node, @Nullable Facts le
 						.isPresent())
 			.findFirst()
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, "The cluster has no node " + target
-					+ ", and no trace of it: 'dockermod nodes' lists the names. For a server that is unregistered, name its address."));
+					+ ", and no trace of it: 'dockermod nodes' lists the names. For a server that is unregistered, name its address."
+					+ (unused.isEmpty() ? ""
+							: " The servers still list " + String.join(", ", unused) + ", where no node is.")));
 	}
 
 	private static String lacksLogin(ListedNode node) {
@@ -145,6 +152,10 @@ record RemovalPlan(String address, @Nullable ListedNode node, @Nullable Facts le
 		if (this.leaver != null) {
 			changes.add(this.leaver + ": " + (this.leaver.isMember() ? "leave the cluster, and " : "")
 					+ "remove DockerMod's firewall rules");
+			if (this.leaver.has("backup-settings")) {
+				changes.add(this.leaver
+						+ ": keep /etc/dockermod/nightly.env, which has the password of the backups and the storage's credentials. Delete that file before you pass the server on");
+			}
 			if (this.leaver.has("backup-folder")) {
 				changes.add(this.leaver + ": keep its backups in " + this.leaver.get("backup-folder")
 						+ ". Older ones may be nowhere else, so copy that folder before you delete the server");

@@ -92,6 +92,16 @@ class HostRecoveryPlanTests {
 		assertThat(List.of(this.loss, later)).map(HostLoss::isPartlyBack).containsExactly(false, true);
 	}
 
+	@Test
+	void explainMissingOffersToGiveDataUpOnlyWithoutAnyCompleteBackup() {
+		HostRecoveryPlan plan = HostRecoveryPlan.of(this.loss, this.backups, "2h", List.of(),
+				Clock.fixed(NOON, ZoneOffset.UTC));
+		assertThat(plan.missing()).map((one) -> HostRecoveryPlan.explainMissing(one, this.backups))
+			.anySatisfy((text) -> assertThat(text).contains("name a later time").doesNotContain("--forget"))
+			.anyMatch((text) -> text.contains("--forget wiki"))
+			.noneMatch((text) -> text.contains("--forget shop"));
+	}
+
 	private HostRecoveryPlan plan(List<String> skipped) {
 		return HostRecoveryPlan.of(this.loss, this.backups, "latest", skipped, Clock.fixed(NOON, ZoneOffset.UTC));
 	}

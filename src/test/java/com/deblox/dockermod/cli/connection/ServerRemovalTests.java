@@ -133,7 +133,7 @@ class ServerRemovalTests {
 		this.laptop.write("1/state", "lost");
 		assertRefused("may have data");
 		Files.delete(file("1/state"));
-		assertRefused("name its address");
+		assertRefused("name its address", "still list 10.0.0.1,");
 		this.laptop.succeed(REMOVE.replace("host1", "10.0.0.1"));
 		assertForgotten();
 	}
@@ -185,7 +185,7 @@ class ServerRemovalTests {
 		backUp("3", "shop", "09", "complete");
 		this.laptop.write("1/nightly.env", "export RESTIC_REPOSITORY='/srv/backups'\n");
 		this.laptop.succeed(REMOVE);
-		assertThat(this.laptop.out).contains("keep its backups in /srv/backups");
+		assertThat(this.laptop.out).contains("keep its backups in /srv/backups", "the password of the backups");
 		assertForgotten();
 	}
 
