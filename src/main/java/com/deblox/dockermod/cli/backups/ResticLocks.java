@@ -31,14 +31,14 @@ final class ResticLocks {
 		if (ids().isEmpty()) {
 			return List.of();
 		}
-		this.restic.apply(List.of("unlock"));
+		String _ = this.restic.apply(List.of("unlock"));
 		List<String> ids = ids();
 		this.known.keySet().retainAll(ids);
 		ids.forEach(this::read);
 		List<ResticLock> locks = List.copyOf(this.known.values());
 		// restic can only remove all locks
 		if (!locks.isEmpty() && locks.size() == ids.size() && locks.stream().allMatch(isDead) && ids().equals(ids)) {
-			this.restic.apply(List.of("unlock", "--remove-all"));
+			String _ = this.restic.apply(List.of("unlock", "--remove-all"));
 			ids = ids();
 			this.known.keySet().retainAll(ids);
 		}
