@@ -80,7 +80,7 @@ class NameServerUnitLabTests {
 		assertThat(run("docker inspect -f {{.RestartCount}} shop-proxy-1")).as("the crashes of nginx").isEqualTo("0");
 
 		run("systemctl enable --now dockermod && systemctl stop dockermod-names.path dockermod-names.socket");
-		await(90).untilAsserted(() -> assertThat(run("dockermod problems || true")).contains("has no name server"));
+		await(90).untilAsserted(() -> assertThat(run("dockermod problems || true")).contains("name-server-down"));
 		assertThat(run("dockermod doctor || true")).contains("systemctl restart dockermod-names");
 		run("systemctl restart dockermod-names");
 		await(60).untilAsserted(() -> assertThat(run("dockermod problems || true")).doesNotContain("name server"));

@@ -84,8 +84,11 @@ class PathLabTests extends LabTests {
 		String client = "client: {image: busybox, command: sleep 1000, stop_signal: KILL, environment: ['constraint:node==node3']}";
 		write("1", 3, client, "");
 		this.shop.deploy();
-		String link = "ip link set eth0 mtu 1400";
-		onHost("node3", link);
+		// the open connections of its node would hang, too
+		breaks("stop", "node3");
+		onHost("node3", "ip link set eth0 mtu 1400");
+		lab.run("start", "node3");
+		awaitWhole();
 		await(SECONDS).untilAsserted(() -> assertThat(problems()).containsOnlyOnce("path-broken")
 			.contains("large answers hang in shop_default"));
 		assertThat(Dockermod.run(node1, "doctor").out()).contains("bytes pass between it and node3");
