@@ -160,8 +160,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 * @param kept the networks that stay, beside those that the tasks of others need
 	 */
 	void remove(ProjectId project, List<String> kept, RequestContext context, RunOutput progress) {
-		List<TaskNeeds> tasks = this.places.directory()
-			.needs((other) -> !other.projectName().equals(project.projectName()));
+		List<TaskNeeds> tasks = this.places.needsOfOthers(project);
 		Set<String> reasons = new ConcurrentSkipListSet<>();
 		UnaryOperator<Engine> filter = hidingNetworks((network) -> {
 			if (kept.contains(network.name())) {

@@ -22,6 +22,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 
@@ -78,6 +79,11 @@ public record ProjectPlaces(Cluster cluster, ProjectDirectory directory, PlaceCl
 		}
 		NodeName claimed = homes.isEmpty() ? this.claims.find(PlaceClaims.Kind.PROJECT, own.key()) : null;
 		return ((claimed != null) ? Stream.of(claimed) : homes.stream()).map(NodeName::value).toList();
+	}
+
+	/** Returns what the tasks of all other projects need. */
+	public List<TaskNeeds> needsOfOthers(ProjectId project) {
+		return this.directory.needs((other) -> !other.projectName().equals(project.projectName()));
 	}
 
 	boolean isListed(NodeName name) {
