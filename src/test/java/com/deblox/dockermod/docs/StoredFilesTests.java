@@ -53,7 +53,8 @@ class StoredFilesTests {
 			.as("use StateFiles.inCache or inState, so that this test finds the name of the file")
 			.isSubsetOf("features/audit/AuditConfiguration.java", "base/storage/DurableFile.java",
 					"base/storage/StateFiles.java", "cluster/discovery/DiscoveryConfiguration.java",
-					"cluster/discovery/KnownMembers.java", "features/leases/Guard.java", "features/logs/LogStore.java");
+					"cluster/discovery/KnownMembers.java", "features/leases/Guard.java", "features/logs/LogStore.java",
+					"features/overlay/NamePublisher.java");
 	}
 
 	@Test
