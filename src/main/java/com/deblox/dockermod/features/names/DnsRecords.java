@@ -45,7 +45,7 @@ public record DnsRecords(List<Network> networks, List<Entry> own, Map<String, St
 	static DnsRecords ofClient(NameTable table, String client) {
 		List<Network> networks = table.networks().stream().filter((one) -> one.subnet().contains(client)).toList();
 		List<Entry> entries = networks.stream().flatMap((network) -> network.entries().stream()).toList();
-		// a stopped container can have the address of its successor
+		// a stopped container can have the address of its replacement
 		return entries.stream()
 			.filter((entry) -> entry.isLocal() && entry.address().equals(client))
 			.min(Comparator.comparing(Entry::state))

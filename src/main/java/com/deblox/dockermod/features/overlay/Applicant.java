@@ -20,7 +20,7 @@ record Applicant(String name, DockerObject labelled) {
 	}
 
 	/**
-	 * Returns a word that it shares with its replicas and successors. An image that
+	 * Returns a word that it shares with its replicas and replacements. An image that
 	 * compose has built has the label of a service, too, but not that of one-offs.
 	 */
 	String service() {

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Gives each container of an overlay an IPv4 address for life, which the daemon stores
  * and restores without a node ({@link ChosenAddresses}). A stopped container keeps its
- * address, and only its successor may share it. A one-off container gets none, because
+ * address, and only its replacement may share it. A one-off container gets none, because
  * those that have exited would use up the slice. Thread-safe.
  */
 final class LastingAddresses {
