@@ -112,7 +112,7 @@ public final class BrokenPaths {
 
 		private Pair blaming(Comparator<NodeName> guilt) {
 			return (guilt.thenComparing(Comparator.naturalOrder()).compare(this.host, this.other) > 0) ? this
-					: new Pair(this.other, this.host, this.path);
+					: new Pair(/* host= */ this.other, /* other= */ this.host, this.path);
 		}
 
 	}
