@@ -21,7 +21,6 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
-import org.apache.catalina.Service;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
-import com.deblox.dockermod.features.leases.Guard;
 import com.deblox.dockermod.frontends.api.ServedApi;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

@@ -26,7 +26,6 @@ import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
 import com.deblox.dockermod.features.problems.ContainerFailures;
 import com.deblox.dockermod.features.problems.Problem;
-import com.nimbusds.oauth2.sdk.id.State;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -76,9 +76,7 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 			.toList();
 		Function<Stream<DeployStep>, Set<String>> ids = (
 				steps) -> steps.map(replicas).flatMap(List::stream).map(DockerObject::id).collect(Collectors.toSet());
-		// the replicas of an unavailable host still count, and their replacements get
-		// their
-		// room
+		// an unavailable host's replicas still count, so replacements get their room
 		this.usage.findExcess(owner, ids.apply(changing.stream()), with.apply(0))
 			.or(() -> this.usage.findExcessOf(owner,
 					Stream.concat(created(goal, "volumes"),
