@@ -61,7 +61,7 @@ class NameZoneTests {
 	private final NameServer server = Awaitility.await()
 		.pollDelay(Duration.ZERO)
 		.ignoreExceptions()
-		.until(() -> NameServer.open(new InetSocketAddress(LOOPBACK, TestPorts.reserve()), null,
+		.until(() -> NameServer.open(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), TestPorts.reserve()), null,
 				(question, query, client, isTcp) -> this.other.apply(question)), Objects::nonNull);
 
 	private final NameZone zone = new NameZone(() -> this.table, () -> this.devices, this.server.port(),

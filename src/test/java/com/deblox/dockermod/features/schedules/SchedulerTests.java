@@ -183,7 +183,8 @@ class SchedulerTests {
 
 	@Test
 	void startDueWhenOneProjectFailsStartsTheJobsOfTheOthers() {
-		Map<String, Schedule> jobs = this.catalog.schedules().get(SHOP);
+		Map<String, Schedule> jobs = Map.of("report",
+				new Schedule("0 3 * * *", "UTC", "", false, false, time("1T00:00").toEpochMilli(), this.needs));
 		ProjectId broken = new ProjectId("blog", "bob", "home");
 		given(this.catalog.schedules())
 			.willReturn(Map.of(SHOP, jobs, broken, jobs, new ProjectId("wiki", "bob", "home"),
