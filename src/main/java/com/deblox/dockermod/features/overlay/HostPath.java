@@ -65,7 +65,14 @@ record HostPath(Neighbour neighbour, List<LocalNetwork> networks, String gateway
 	int measure(Neighbour.Transport transport) {
 		int largest = transport.echo(this.gateway, mtu());
 		// the kernel answers also if the name server is dead, or its host is busy
-		return (largest == 0 && transport.reaches(this.gateway, PROBE_TIME)) ? mtu() : largest;
+		return (largest == 0 && answersProbe(transport)) ? mtu() : largest;
+	}
+
+	/**
+	 * Whether the other host's kernel answers, which tells its silent node from a death.
+	 */
+	boolean answersProbe(Neighbour.Transport transport) {
+		return transport.reaches(this.gateway, PROBE_TIME);
 	}
 
 	PathReport.Path broken(int largest, long since) {

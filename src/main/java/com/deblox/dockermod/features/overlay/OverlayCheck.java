@@ -201,7 +201,8 @@ public final class OverlayCheck {
 		if (!host.isUnresolved()) {
 			DroppedPackets.knock(new InetSocketAddress(host.getAddress(), path.port()), path.gateway());
 		}
-		int largest = path.measure(this.transport);
+		// a firewall can drop the probe, and let the measurement pass
+		int largest = path.answersProbe(this.transport) ? path.measure(this.transport) : 0;
 		return (largest == path.mtu()) ? List.of()
 				: List.of(path.broken(largest, 0).describe("it and " + path.neighbour().name()));
 	}
