@@ -75,9 +75,20 @@ record HostPath(Neighbour neighbour, List<LocalNetwork> networks, String gateway
 		return transport.reaches(this.gateway, PROBE_TIME);
 	}
 
+	/** Whether the other host has a running container in a network. */
+	boolean leadsToContainers(LocalNetwork network) {
+		return Stream.ofNullable(this.neighbour.report().segment(network.id()))
+			.anyMatch((segment) -> !segment.endpoints().isEmpty());
+	}
+
+	/** Describes a fault. A narrow path harms no network that nobody uses any more. */
 	PathReport.Path broken(int largest, long since) {
 		return new PathReport.Path(this.neighbour.name().value(),
-				this.networks.stream().filter((one) -> one.mtu() > largest).map(LocalNetwork::name).sorted().toList(),
+				this.networks.stream()
+					.filter((one) -> largest == 0 || (one.mtu() > largest && leadsToContainers(one)))
+					.map(LocalNetwork::name)
+					.sorted()
+					.toList(),
 				port(), largest, mtu(), since);
 	}
 

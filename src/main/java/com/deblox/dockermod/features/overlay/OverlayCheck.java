@@ -203,8 +203,8 @@ public final class OverlayCheck {
 		}
 		// a firewall can drop the probe, and let the measurement pass
 		int largest = path.answersProbe(this.transport) ? path.measure(this.transport) : 0;
-		return (largest == path.mtu()) ? List.of()
-				: List.of(path.broken(largest, 0).describe("it and " + path.neighbour().name()));
+		PathReport.Path broken = path.broken(largest, 0);
+		return broken.networks().isEmpty() ? List.of() : List.of(broken.describe("it and " + path.neighbour().name()));
 	}
 
 	/**

@@ -15,7 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.core.networks.PathReport;
@@ -89,6 +88,7 @@ final class PathWatch implements AutoCloseable {
 				broken.add(path.broken(last.largest(), last.brokenSince()));
 			}
 		}
+		broken.removeIf((path) -> path.networks().isEmpty());
 		checkRules();
 		this.cluster.accept(new PathReport(this.rulesLostSince, broken));
 	}
@@ -168,9 +168,7 @@ final class PathWatch implements AutoCloseable {
 	private List<HostPath> pathsToContainers(LocalNetwork network) {
 		return this.paths.get()
 			.stream()
-			.filter((path) -> path.networks().contains(network)
-					&& Stream.ofNullable(path.neighbour().report().segment(network.id()))
-						.anyMatch((segment) -> !segment.endpoints().isEmpty()))
+			.filter((path) -> path.networks().contains(network) && path.leadsToContainers(network))
 			.toList();
 	}
 
