@@ -113,8 +113,9 @@ public record ServicePlacement(Placement placement, ResourceIndex resources, Dat
 		}
 	}
 
+	/** Without a count, it would pass for the replacement of a removed container. */
 	private static CreateOrder orderOf(ObjectNode spec, NodeName home, RequestContext context) {
-		return new CreateOrder(spec, null, null, PullPolicy.NEVER, null, home, null, null, null, context);
+		return new CreateOrder(spec, null, 1, PullPolicy.NEVER, null, home, null, null, null, context);
 	}
 
 	private static ObjectNode rulesOf(JsonNode service) {
