@@ -112,7 +112,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 						+ (names.isEmpty() ? "." : ", and these containers: " + String.join(", ", names)));
 			return ExitStatus.SUCCESS;
 		}
-		run.follow("down", home, JsonNodeFactory.instance.objectNode());
+		run.follow(run.path("down", home), home, JsonNodeFactory.instance.objectNode());
 		this.parent.out().printNow("The project " + name + " is removed from " + home + ".");
 		return ExitStatus.SUCCESS;
 	}
