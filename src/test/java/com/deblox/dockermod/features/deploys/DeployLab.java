@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -78,7 +79,8 @@ public record DeployLab(Path folder, LabNode node) {
 	}
 
 	public void clean() {
-		Dockermod.run(this.node, "projects", "remove", "shop");
+		// as in the shell of a person
+		Dockermod.run(this.node, Map.of("USER", "alice"), "projects", "remove", "shop");
 		LabTests.lab.engines().forEach(LabDaemon::clear);
 		// a home that was given up can have returned
 		Lab.NODES.forEach((home) -> this.node.send("DELETE", "/cluster/projects/shop/files?node=" + home));
