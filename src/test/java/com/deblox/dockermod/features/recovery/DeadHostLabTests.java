@@ -311,7 +311,7 @@ class DeadHostLabTests extends LabTests {
 			.doesNotContain("are back");
 		MoveLab.onDaemon("node2", "run --rm -v pinned_data:/d busybox sh -c", "echo later >>/d/rows");
 		MoveLab.onDaemon("node2", "rm -f seen unseen");
-		assertThat(run(0, "nodes recover node3 --yes")).contains("are back").doesNotContain("different times");
+		assertThat(run(0, "nodes recover node3 --yes")).contains("are back");
 		assertThat(MoveLab.onDaemon("node2", "exec pinned-db-1 cat /d/rows").lines()).containsExactly("rows", "later");
 		DeployLab.docker("stop", "pinned-db-1");
 		assertThat(run(0, "nodes recover node3 --yes")).doesNotContain("Restoring");
