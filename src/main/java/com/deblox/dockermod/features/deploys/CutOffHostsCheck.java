@@ -1,10 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.core.networks.BrokenPaths;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 
@@ -36,12 +33,6 @@ record CutOffHostsCheck(ServicePlacement services, BrokenPaths paths) implements
 	@Override
 	public boolean checksRestores() {
 		return false;
-	}
-
-	@Override
-	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
-			Consumer<String> output) {
-		return List.of();
 	}
 
 }

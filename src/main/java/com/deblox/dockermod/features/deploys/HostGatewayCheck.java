@@ -1,8 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -62,12 +60,6 @@ record HostGatewayCheck(ServicePlacement services, ProjectContainers containers)
 	@Override
 	public boolean checksRestores() {
 		return false;
-	}
-
-	@Override
-	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
-			Consumer<String> output) {
-		return List.of();
 	}
 
 }

@@ -4,10 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -180,12 +177,6 @@ record SpreadNetworkCheck(ServicePlacement services, OverlayPlanner overlays, Re
 	@Override
 	public boolean checksRestores() {
 		return false;
-	}
-
-	@Override
-	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
-			Consumer<String> output) {
-		return List.of();
 	}
 
 }

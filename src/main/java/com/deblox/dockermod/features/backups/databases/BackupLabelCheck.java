@@ -1,11 +1,6 @@
 package com.deblox.dockermod.features.backups.databases;
 
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.ComposeService;
@@ -33,12 +28,6 @@ public final class BackupLabelCheck implements FeatureCheck {
 					deploy.findings().warn(ex.getMessage() + ". Until then, each backup of the project is incomplete.");
 				}
 			});
-	}
-
-	@Override
-	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
-			Consumer<String> output) {
-		return List.of();
 	}
 
 	private static void check(ComposeService service, ImageDetails image) {

@@ -3,12 +3,9 @@ package com.deblox.dockermod.features.backups.save;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
@@ -48,12 +45,6 @@ public record NightlyStopCheck(BackupRecords records) implements FeatureCheck {
 								+ " to live for files such as uploads, or to postgres, mariadb, mysql or sqlite:PATH for a database.");
 				}
 			});
-	}
-
-	@Override
-	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
-			Consumer<String> output) {
-		return List.of();
 	}
 
 	private static boolean isLabelled(UnaryOperator<String> labels) {

@@ -31,7 +31,10 @@ public interface FeatureCheck {
 	 * @param output prints a line for the client
 	 * @return a sentence for each failure. It fails the deploy, but rolls nothing back
 	 */
-	List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers, Consumer<String> output);
+	default List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
+			Consumer<String> output) {
+		return List.of();
+	}
 
 	/**
 	 * What a check sees of a deploy.

@@ -1,11 +1,8 @@
 package com.deblox.dockermod.features.deploys.oneoffs;
 
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.ComposeMount;
@@ -57,12 +54,6 @@ record WriterCheck(DatabaseGuard guard, DatabaseMounts mounts) implements Featur
 	private static String placeOf(ComposeMount mount, ComposeModel model) {
 		return UnixPaths
 			.clean(mount.isBind() ? mount.source() : model.volume(mount.source()).name() + "/" + mount.subpath());
-	}
-
-	@Override
-	public List<String> checkResult(Planned deploy, Supplier<List<ContainerSummary>> containers,
-			Consumer<String> output) {
-		return List.of();
 	}
 
 }
