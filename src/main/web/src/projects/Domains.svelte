@@ -50,7 +50,11 @@
       {@const hour = traffic.value?.sites[domain + path]}
       <div>
         <div class="bar">
-          <a href="https://{domain}{path}" target="_blank" rel="noreferrer">{domain}{path === '/' ? '' : path} <ExternalLink /></a>
+          {#if domain.startsWith('*')}
+            <span>{domain}{path}</span>
+          {:else}
+            <a href="https://{domain}{path}" target="_blank" rel="noreferrer">{domain}{path === '/' ? '' : path} <ExternalLink /></a>
+          {/if}
           <Badge shape={ready === replicas ? 'on' : ready > 0 ? 'sick' : 'failed'} tone={ready === replicas ? 'good' : 'bad'} text="{ready} of {replicas} ready" />
         </div>
         {#if !certificate}

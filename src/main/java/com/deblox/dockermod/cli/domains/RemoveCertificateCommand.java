@@ -43,7 +43,10 @@ public final class RemoveCertificateCommand implements Callable<Integer> {
 		if (this.dryRun) {
 			return this.ingress.preview("have no certificate of yours for " + this.name);
 		}
-		if (!this.force) {
+		// the node refuses the removal for such a wildcard, so other orders would be
+		// wasted
+		if (!this.force && dependents().stream()
+			.noneMatch((each) -> CliJson.text(each, "domain").startsWith("*") && each.has("problem"))) {
 			orderSuccessors();
 		}
 		this.ingress.ask("DELETE", DockerPath.of("cluster", "ingress", "certificates", this.name), null);

@@ -21,7 +21,12 @@ public enum Capability {
 	LOST_DATA,
 
 	/** It runs {@code pre_stop} in the containers that an update names. */
-	UPDATE_HOOKS;
+	UPDATE_HOOKS,
+
+	/**
+	 * It reads sites with wildcards, and renews certificates through the DNS challenge.
+	 */
+	WILDCARDS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

@@ -136,7 +136,7 @@ record DomainLabels(String owner, List<Route> routes, @Nullable IngressException
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IngressException("its label " + label.name() + " is wrong, because " + ex.getMessage(),
-					"write it as in shop.example.com,example.com/shop, without https://, * or _, and put a port into the label "
+					"write it as in shop.example.com,example.com/shop,*.shop.example.com, without https:// or _, and put a port into the label "
 							+ Labels.PORT + ". For a second port, add " + Labels.DOMAIN + ".NAME and " + Labels.PORT
 							+ ".NAME");
 		}

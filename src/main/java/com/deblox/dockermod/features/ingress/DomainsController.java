@@ -19,6 +19,7 @@ import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -74,6 +75,10 @@ class DomainsController {
 		if (!this.sites.domains().contains(name)) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null,
 					"No container has the domain " + BadRequests.shown(name) + ": 'dockermod domains' lists them");
+		}
+		if (!Renewals.isAutomatic(name)) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"No HTTP challenge gets a certificate for " + name + ": " + Renewals.remedyFor(name));
 		}
 		SiteCertificate present = this.store.certificate(name);
 		Attempt before = this.store.attempt(name);

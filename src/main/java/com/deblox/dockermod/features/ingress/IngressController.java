@@ -85,11 +85,11 @@ class IngressController {
 		return this.sites.domains()
 			.stream()
 			.filter((domain) -> this.store.dependsOn(domain, own))
-			.map((domain) -> new Dependent(domain, own.names().getFirst(),
-					Optional.ofNullable(this.store.attempt(domain))
-						.map(IngressEntry.Attempt::problem)
-						.map(IngressProblem::reason)
-						.orElse(null)));
+			.map((domain) -> new Dependent(domain, own.names().getFirst(), Optional
+				.ofNullable(this.store.attempt(domain))
+				.map(IngressEntry.Attempt::problem)
+				.map(IngressProblem::reason)
+				.orElse(Renewals.isAutomatic(domain) ? null : "no HTTP challenge gets a certificate for a wildcard")));
 	}
 
 	private Host describe(NodeName host, List<Finding> firewalls) {
@@ -179,9 +179,17 @@ class IngressController {
 	@DeleteMapping("/cluster/ingress/certificates/{name}")
 	Ingress removeCertificate(@PathVariable String name, HttpServletRequest request) {
 		checkRights(request);
-		if (this.store.ownCertificates().noneMatch((certificate) -> certificate.names().getFirst().equals(name))) {
-			throw missing("added certificate whose first name is", name);
-		}
+		SiteCertificate own = this.store.ownCertificates()
+			.filter((certificate) -> certificate.names().getFirst().equals(name))
+			.findFirst()
+			.orElseThrow(() -> missing("added certificate whose first name is", name));
+		dependentsOf(own).map(Dependent::domain)
+			.filter((domain) -> !Renewals.isAutomatic(domain))
+			.findFirst()
+			.ifPresent((wildcard) -> {
+				throw new EngineException(ErrorCode.CONFLICT, null, "The site " + wildcard
+						+ " needs this certificate: remove its containers first, or replace the certificate with 'dockermod certificates order' or 'add'");
+			});
 		this.store.putOwn(name, null);
 		return show(List.of());
 	}

@@ -71,12 +71,10 @@ final class IngressHost implements AutoCloseable {
 		this.local = local;
 		this.proxy = proxy;
 		this.turn = new ProxyTurn(self, clock);
-		this.routes = new Routes(self,
-				new ReplicaProbes((target) -> PortProbe.failure(target, CONNECT_TIME).isEmpty(),
-						new ReplicaProtocols((replica) -> new ProtocolProbe(replica.target(), replica.site().domain())
-							.findOtherThan(replica.scheme())),
-						clock),
-				departures::has, sites::isMember, new HashMap<>(), clock);
+		this.routes = new Routes(self, new ReplicaProbes((target) -> PortProbe.failure(target, CONNECT_TIME).isEmpty(),
+				new ReplicaProtocols((replica) -> new ProtocolProbe(replica.target(), replica.site().serverName())
+					.findOtherThan(replica.scheme())),
+				clock), departures::has, sites::isMember, new HashMap<>(), clock);
 		this.challenges = new ChallengeResponder(store::account);
 	}
 
@@ -194,8 +192,8 @@ final class IngressHost implements AutoCloseable {
 				this.paths.select(all, this.routes.probes()::works,
 						(name) -> Middleware.protects(this.store.middleware(name))),
 				targets, this.store.middlewares().toList(),
-				this.store.certificatesFor(all.stream().map((site) -> site.address().domain())), trusted,
-				this.challenges.open());
+				this.store.certificatesFor(all.stream().map((site) -> site.address().domain())),
+				this.store.grants().toList(), trusted, this.challenges.open());
 	}
 
 	/** Removes the proxy of a host that is no ingress host. */

@@ -215,6 +215,11 @@ final class IngressStore {
 		return (own != null && (issued == null || !own.hasEnded(this.clock.instant()))) ? own : issued;
 	}
 
+	boolean hasValidCertificate(String domain) {
+		SiteCertificate certificate = certificate(domain);
+		return certificate != null && !certificate.hasEnded(this.clock.instant());
+	}
+
 	/**
 	 * Returns the certificates of some domains, and the valid ones of domains that have
 	 * no container now.

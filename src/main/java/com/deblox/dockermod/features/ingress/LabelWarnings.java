@@ -49,6 +49,7 @@ public final class LabelWarnings implements EngineFilter {
 			if (!spec.label(Labels.DOMAIN).isBlank()) {
 				DomainLabels.parse(DomainLabels.select(spec.labels()), null);
 				findWeakerRoutes(spec.labels(), stored).forEach(warnings::add);
+				new LostProtections(stored).findBypasses(spec.labels()).forEach(warnings::add);
 				ForeignLabels.findLostProtection(spec.labels(), stored)
 					.ifPresent((lost) -> warnings.add("The container has a domain, and " + lost.getMessage() + "."));
 			}

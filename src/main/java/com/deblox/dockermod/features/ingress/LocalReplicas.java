@@ -31,6 +31,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
@@ -54,6 +55,8 @@ final class LocalReplicas {
 
 	private final RoutePorts ports;
 
+	private final Sites sites;
+
 	/** By the id of the container, whose labels never change. */
 	private final Map<String, DomainLabels> labels = new HashMap<>();
 
@@ -65,7 +68,8 @@ final class LocalReplicas {
 	private volatile Map<String, String> ruleFailures = Map.of();
 
 	LocalReplicas(NodeName self, DockerEngine daemon, @Qualifier("hostEngine") Engine host, IngressStore store,
-			RoutePorts ports) {
+			RoutePorts ports, Sites sites) {
+		this.sites = sites;
 		this.self = self;
 		this.daemon = EngineClient.ofNode(daemon, TIME);
 		this.host = EngineClient.ofNode(host, TIME);
@@ -124,7 +128,7 @@ final class LocalReplicas {
 							"remove some");
 				}
 				replicas.addAll(replicasOf(container, asked, networks, claims));
-				checkGrants(asked);
+				checkSites(asked);
 				checkProtection(container, asked);
 			}
 			catch (IngressException ex) {
@@ -201,7 +205,7 @@ final class LocalReplicas {
 				: ContainerEntry.indexed(container.label(Labels.SERVICE));
 		return asked.routes()
 			.stream()
-			.filter((route) -> this.store.allows(asked.owner(), route.site().domain()))
+			.filter((route) -> findObstacle(asked.owner(), route.site()).isEmpty())
 			.map((route) -> new Replica(container.id(), this.self.value(), asked.owner(), project, service,
 					route.site(),
 					claims.getOrDefault(new Claimant(asked.owner(), project, route.site()), container.created()),
@@ -211,14 +215,19 @@ final class LocalReplicas {
 			.toList();
 	}
 
-	private void checkGrants(DomainLabels asked) {
-		for (SiteAddress site : asked.sites()) {
-			if (!this.store.allows(asked.owner(), site.domain())) {
-				throw new IngressException(asked.owner() + " may not use " + site.domain(),
-						"ask an administrator to run 'dockermod domains grant " + site.domain() + " " + asked.owner()
-								+ "'");
-			}
+	private void checkSites(DomainLabels asked) {
+		asked.sites().forEach((site) -> findObstacle(asked.owner(), site).ifPresent((obstacle) -> {
+			throw obstacle;
+		}));
+	}
+
+	private Optional<IngressException> findObstacle(String owner, SiteAddress site) {
+		if (!this.store.allows(owner, site.domain())) {
+			return Optional.of(new IngressException(owner + " may not use " + site.domain(),
+					"ask an administrator to run 'dockermod domains grant " + SiteAddress.quoted(site.domain()) + " "
+							+ owner + "'"));
 		}
+		return site.isWildcard() ? this.sites.findWildcardObstacle() : Optional.empty();
 	}
 
 	private void checkProtection(ContainerSummary container, DomainLabels asked) {

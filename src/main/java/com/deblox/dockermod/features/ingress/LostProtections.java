@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the addresses that a deploy or a rollback takes from behind a password or an
- * allow list, also by leaving them to the route of a shorter path.
+ * allow list, also by leaving them to the route of a shorter path, to a wildcard, or to
+ * an exact name below a wildcard.
  */
 record LostProtections(Function<String, @Nullable Middleware> stored) {
 
@@ -48,15 +49,53 @@ record LostProtections(Function<String, @Nullable Middleware> stored) {
 	}
 
 	Stream<String> compare(List<Route> before, List<Route> after) {
-		return Stream.concat(before.stream(), after.stream())
-			.map(Route::site)
+		List<SiteAddress> all = Stream.concat(before.stream(), after.stream()).map(Route::site).toList();
+		List<SiteAddress> wildcards = all.stream().filter(SiteAddress::isWildcard).toList();
+		return Stream.concat(all.stream(), all.stream().flatMap((site) -> pathsAt(site.domain(), wildcards)))
 			.distinct()
 			.flatMap((address) -> routeFor(address, before)
 				.flatMap((old) -> routeFor(address, after).flatMap((next) -> describe(address, old, next)))
 				.stream());
 	}
 
+	/**
+	 * Returns the paths of the wildcards that match a domain, as addresses of that
+	 * domain.
+	 */
+	private static Stream<SiteAddress> pathsAt(String domain, List<SiteAddress> wildcards) {
+		return wildcards.stream()
+			.filter((wildcard) -> wildcard.domain().equals(SiteAddress.wildcardOver(domain)))
+			.map((wildcard) -> new SiteAddress(domain, wildcard.path()));
+	}
+
+	/**
+	 * Finds the exact names of one container that pass by a protected path of its
+	 * wildcard.
+	 */
+	Stream<String> findBypasses(JsonNode labels) {
+		List<Route> routes = routesIn(labels).toList();
+		List<SiteAddress> paths = routes.stream()
+			.map(Route::site)
+			.filter((site) -> site.isWildcard() && !site.path().isEmpty())
+			.toList();
+		List<Route> wildcards = routes.stream().filter((route) -> route.site().isWildcard()).toList();
+		return routes.stream()
+			.flatMap((route) -> pathsAt(route.site().domain(), paths))
+			.distinct()
+			.filter((address) -> routeFor(address, wildcards).filter((route) -> !protectionsOf(route).isEmpty())
+				.isPresent() && routeFor(address, routes).filter((route) -> protectionsOf(route).isEmpty()).isPresent())
+			.map((address) -> address
+					+ " is open to everybody, because an exact name wins over a wildcard: add this address to the protected route.");
+	}
+
 	private static Optional<Route> routeFor(SiteAddress address, List<Route> routes) {
+		return longestAbove(address, routes)
+			.or(() -> SiteAddress.isDomainOrWildcard(SiteAddress.wildcardOver(address.domain()))
+					? longestAbove(new SiteAddress(SiteAddress.wildcardOver(address.domain()), address.path()), routes)
+					: Optional.empty());
+	}
+
+	private static Optional<Route> longestAbove(SiteAddress address, List<Route> routes) {
 		return routes.stream()
 			.filter((route) -> route.site().covers(address))
 			.max(Comparator.comparingInt((route) -> route.site().path().length()));

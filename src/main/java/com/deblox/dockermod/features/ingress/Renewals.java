@@ -59,8 +59,24 @@ final class Renewals {
 		this.clock = clock;
 	}
 
+	/** Whether the nodes can get a certificate for a domain from its label alone. */
+	static boolean isAutomatic(String domain) {
+		return !SiteAddress.isWildcard(domain) || PRIVATE.stream().anyMatch(domain::endsWith);
+	}
+
+	/**
+	 * Says how a domain that is not {@link #isAutomatic automatic} gets a certificate.
+	 */
+	static String remedyFor(String wildcard) {
+		return "an administrator gets one with 'dockermod certificates order " + SiteAddress.quoted(wildcard)
+				+ " --dns PROVIDER --env-file FILE', or adds one with 'dockermod certificates add'";
+	}
+
 	void renewIfDue(Site site) throws InterruptedException {
 		String domain = site.address().domain();
+		if (!isAutomatic(domain)) {
+			return;
+		}
 		Instant now = this.clock.instant();
 		Attempt attempt = this.store.attempt(domain);
 		SiteCertificate present = this.store.certificate(domain);

@@ -43,7 +43,7 @@ record Site(SiteAddress address, List<Replica> replicas, List<Replica> rivals) {
 	 * one.
 	 */
 	String name() {
-		return this.address.domain().replace('.', '-') + "-"
+		return this.address.domain().replace("*", "any").replace('.', '-') + "-"
 				+ Sha256.hex(owner() + " " + this.address).substring(0, 16);
 	}
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.server.web.BadRequests;
  * A domain with a path prefix. Neither can have a character that means something in a
  * rule of Traefik.
  *
+ * @param domain a name, or a wildcard, whose {@code *} stands for one label
  * @param path the prefix without a slash at its end, or an empty string
  */
 record SiteAddress(String domain, String path) {
@@ -31,13 +32,33 @@ record SiteAddress(String domain, String path) {
 	private static final Set<Integer> DEVIATIONS = Set.of(0xdf, 0x3c2, 0x200c, 0x200d);
 
 	SiteAddress {
-		if (!isDomain(domain) || path.length() > LONGEST || !PATH.matcher(path).matches()) {
+		if (!isDomainOrWildcard(domain) || path.length() > LONGEST || !PATH.matcher(path).matches()) {
 			throw new IllegalArgumentException("\"" + BadRequests.shown(domain + path) + "\" is no domain");
 		}
 	}
 
 	static boolean isDomain(String text) {
 		return text.length() <= LONGEST && DOMAIN.matcher(text).matches();
+	}
+
+	static boolean isDomainOrWildcard(String text) {
+		return text.length() <= LONGEST && isDomain(isWildcard(text) ? text.substring(2) : text);
+	}
+
+	static boolean isWildcard(String domain) {
+		return domain.startsWith("*.");
+	}
+
+	/**
+	 * Returns the only wildcard that matches a domain. For a wildcard, that is itself.
+	 */
+	static String wildcardOver(String domain) {
+		return "*" + domain.substring(domain.indexOf('.'));
+	}
+
+	/** Writes a domain for a command line, where a shell would expand a wildcard. */
+	static String quoted(String domain) {
+		return isWildcard(domain) ? '"' + domain + '"' : domain;
 	}
 
 	/**
@@ -69,7 +90,19 @@ record SiteAddress(String domain, String path) {
 		}
 	}
 
-	/** Whether this site would get the requests of another one, if that did not exist. */
+	boolean isWildcard() {
+		return isWildcard(this.domain);
+	}
+
+	/** Returns a name for a connection to its replicas, which cannot be a wildcard. */
+	String serverName() {
+		return isWildcard() ? this.domain.substring(2) : this.domain;
+	}
+
+	/**
+	 * Whether this site would get the requests of another one of its domain, if that did
+	 * not exist.
+	 */
 	boolean covers(SiteAddress other) {
 		return this.domain.equals(other.domain) && (other.path + "/").startsWith(this.path + "/");
 	}

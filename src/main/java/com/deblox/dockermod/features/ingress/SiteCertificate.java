@@ -22,6 +22,7 @@ import javax.naming.ldap.LdapName;
 import com.deblox.dockermod.base.outgoing.PemBlocks;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.web.BadRequests;
+
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
@@ -193,7 +194,7 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 	}
 
 	boolean covers(String domain) {
-		return this.names.contains(domain) || this.names.contains("*" + domain.substring(domain.indexOf('.')));
+		return this.names.contains(domain) || this.names.contains(SiteAddress.wildcardOver(domain));
 	}
 
 	boolean hasEnded(Instant now) {

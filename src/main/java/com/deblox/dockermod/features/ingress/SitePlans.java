@@ -45,6 +45,12 @@ public final class SitePlans {
 			Map<String, String> labels = DomainLabels.select(service.labels());
 			for (DomainLabels.Route route : DomainLabels.parse(labels, null)) {
 				findOwnerObstacle(service, route.site()).ifPresent(obstacles::add);
+				if (route.site().isWildcard()) {
+					this.sites.findWildcardObstacle()
+						.map(Throwable::getMessage)
+						.or(() -> findMissingCertificate(route.site().domain()))
+						.ifPresent(obstacles::add);
+				}
 				this.sites.findObstacle(route.middlewares())
 					.ifPresent((obstacle) -> obstacles.add(String.valueOf(obstacle.getMessage())));
 			}
@@ -88,26 +94,35 @@ public final class SitePlans {
 		return DomainLabels.routesIn(labels).stream().map(DomainLabels.Route::site).toList();
 	}
 
+	private Optional<String> findMissingCertificate(String wildcard) {
+		return (Renewals.isAutomatic(wildcard) || this.store.hasValidCertificate(wildcard)) ? Optional.empty()
+				: Optional.of(wildcard + " has no valid certificate: " + Renewals.remedyFor(wildcard));
+	}
+
 	private Optional<String> findOwnerObstacle(Service service, SiteAddress address) {
 		String owner = service.owner();
-		List<Site> ofDomain = this.sites.all()
-			.stream()
-			.filter((site) -> site.address().domain().equals(address.domain()))
-			.toList();
-		boolean isGranted = this.store.grants().anyMatch((grant) -> grant.name().equals(address.domain()));
-		boolean isReserved = !owner.isEmpty() && !isGranted
-				&& ofDomain.stream().anyMatch((site) -> site.owner().isEmpty());
-		Site evicted = ofDomain.stream().filter((site) -> !site.owner().isEmpty()).findFirst().orElse(null);
-		if (owner.isEmpty() && !isGranted && evicted != null) {
-			return Optional.of(evicted.owner() + " would lose " + evicted.address()
-					+ ": choose another domain, or run 'dockermod domains grant " + address.domain() + " "
-					+ evicted.owner() + "' to share it");
+		String domain = address.domain();
+		List<Site> all = this.sites.all();
+		ReservedDomains reserved = ReservedDomains.of(all.stream().flatMap((site) -> site.replicas().stream()).toList(),
+				this.store.grants());
+		for (Site site : all) {
+			String used = site.address().domain();
+			if (owner.isEmpty() && !site.owner().isEmpty() && !reserved.granted().contains(used)
+					&& (used.equals(domain) || SiteAddress.wildcardOver(used).equals(domain))) {
+				return Optional.of(site.owner() + " would lose " + site.address() + ": choose another domain"
+						+ (site.address().isWildcard() ? ""
+								: ", or run 'dockermod domains grant " + used + " " + site.owner() + "' to share it"));
+			}
 		}
-		if (!this.store.allows(owner, address.domain()) || isReserved) {
-			return Optional.of(owner + " may not use " + address.domain()
-					+ ": ask an administrator to run 'dockermod domains grant " + address.domain() + " " + owner + "'");
+		if (address.isWildcard() && reserved.excludes(owner, domain)) {
+			return Optional.of("the administrators use " + domain + ": choose another domain");
 		}
-		return ofDomain.stream()
+		if (!this.store.allows(owner, domain) || reserved.excludes(owner, domain)) {
+			return Optional
+				.of(owner + " may not use " + domain + ": ask an administrator to run 'dockermod domains grant "
+						+ SiteAddress.quoted(domain) + " " + owner + "'");
+		}
+		return all.stream()
 			.filter((site) -> site.address().equals(address))
 			.map((site) -> site.replicas().getFirst())
 			.filter((first) -> !first.owner().equals(owner) || !first.project().equals(service.project()))

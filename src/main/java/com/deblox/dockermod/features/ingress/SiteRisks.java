@@ -33,6 +33,8 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 				checkRestart(plan, name, service);
 				LabelWarnings.findWeakerRoutes(service.path("labels"), this.store::middleware)
 					.forEach(plan.findings()::warn);
+				new LostProtections(this.store::middleware).findBypasses(service.path("labels"))
+					.forEach(plan.findings()::warn);
 				DomainLabels.routesIn(service.path("labels")).forEach((route) -> checkHandover(plan, name, route));
 			}
 		});

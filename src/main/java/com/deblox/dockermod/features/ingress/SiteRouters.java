@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
-import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.http.HttpStatus;
 
 /**
  * Writes the routers, services and middlewares of the sites into a {@link TraefikFile}.
@@ -27,6 +28,9 @@ final class SiteRouters {
 
 	/** More than the priorities that the lengths of paths can take. */
 	private static final int BAND = 10_000;
+
+	/** Lifts the routers of an exact name above those of all paths of a wildcard. */
+	private static final int EXACT = 1000;
 
 	private static final String CLOSED = "closed";
 
@@ -56,9 +60,9 @@ final class SiteRouters {
 
 	/**
 	 * A site gets no requests unless all its middlewares are usable.
-	 * @param known further domains, which answer as a site without replicas does
+	 * @param vacantDomains the {@link VacantDomains}
 	 */
-	void write(List<Site> sites, Map<SiteAddress, List<Replica>> targets, List<String> known) {
+	void write(List<Site> sites, Map<SiteAddress, List<Replica>> targets, List<String> vacantDomains) {
 		this.http.middleware("to-https").putObject("redirectScheme").put("scheme", "https").put("permanent", true);
 		this.http.middleware("retry").putObject("retry").put("attempts", ATTEMPTS);
 		// Traefik would write wss for a WebSocket, which applications take for plain HTTP
@@ -69,8 +73,7 @@ final class SiteRouters {
 			.collect(Collectors.groupingBy((site) -> site.address().domain(), Collectors.counting()));
 		List<Entrance> entrances = entrances();
 		Predicate<String> protects = (name) -> Middleware.protects(this.stored.get(name));
-		Stream<Site.Version> vacant = known.stream()
-			.filter((domain) -> !paths.containsKey(domain))
+		Stream<Site.Version> vacant = vacantDomains.stream()
 			.map((domain) -> new Site.Version("vacant-" + Sha256.hex(domain), new SiteAddress(domain, ""), List.of(),
 					List.of()));
 		for (Site.Version site : Stream
@@ -81,7 +84,9 @@ final class SiteRouters {
 			redirect(site);
 			writeService(site);
 			entrances.forEach((entrance) -> route(site, entrance));
-			if (paths.getOrDefault(address.domain(), 0L) > 1 && site.middlewares().stream().anyMatch(protects)) {
+			boolean hasNeighbours = paths.getOrDefault(address.domain(), 0L) > 1
+					|| (!address.isWildcard() && paths.containsKey(SiteAddress.wildcardOver(address.domain())));
+			if (hasNeighbours && site.middlewares().stream().anyMatch(protects)) {
 				entrances.forEach((entrance) -> refuseDetours(site, entrance));
 			}
 		}
@@ -128,7 +133,7 @@ final class SiteRouters {
 			});
 		if (site.targets().stream().anyMatch((replica) -> replica.scheme().equals(ProtocolProbe.HTTPS))) {
 			balancer.put("serversTransport", site.name());
-			this.http.unverifiedTransport(site.name(), site.address().domain());
+			this.http.unverifiedTransport(site.name(), site.address().serverName());
 		}
 	}
 
@@ -171,7 +176,9 @@ final class SiteRouters {
 	private List<String> forwarded(Site.Version site) {
 		String cleaning = "headers-" + site.name();
 		ObjectNode headers = this.http.middleware(cleaning).putObject("headers").putObject("customRequestHeaders");
-		headers.put("X-Forwarded-Host", site.address().domain()).put("X-Forwarded-Port", "443");
+		// without this header, an application reads Host, which has chosen the router
+		headers.put("X-Forwarded-Host", site.address().isWildcard() ? "" : site.address().domain())
+			.put("X-Forwarded-Port", "443");
 		UNCHECKED.forEach((header) -> headers.put(header, ""));
 		for (String name : site.middlewares()) {
 			ObjectNode definition = define(FORWARDED, name);
@@ -216,12 +223,13 @@ final class SiteRouters {
 
 	/**
 	 * Refuses the requests that would reach a protected path through another site of its
-	 * domain, which can run the same application.
+	 * domain or of a wildcard, which can run the same application.
 	 */
 	private void refuseDetours(Site.Version site, Entrance entrance) {
 		SiteAddress address = site.address();
 		String rule = "Host(`" + address.domain() + "`) && PathRegexp(`";
-		router(entrance, site.name() + "-dots", rule + PathSpellings.DOT_SEGMENT + "`)", TraefikHttp.FIRST)
+		router(entrance, site.name() + "-dots", rule + PathSpellings.DOT_SEGMENT + "`)",
+				address.isWildcard() ? BAND + EXACT - 1 : TraefikHttp.FIRST)
 			.sendTo(CLOSED, List.of(REFUSE));
 		if (!address.path().isEmpty()) {
 			router(entrance, site.name() + "-spellings", rule + PathSpellings.of(address) + "`)",
@@ -236,7 +244,7 @@ final class SiteRouters {
 
 	/** Leaves room for two more routers of the site above those of a shorter path. */
 	private static int priorityOf(SiteAddress address) {
-		return BAND + 3 * (address.path().length() + 1);
+		return BAND + (address.isWildcard() ? 0 : EXACT) + 3 * (address.path().length() + 1);
 	}
 
 	/** A prefix alone would also give {@code /apiary} to {@code /api}. */

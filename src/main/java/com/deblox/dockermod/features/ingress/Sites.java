@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -104,14 +104,21 @@ public final class Sites {
 				"upgrade " + node);
 	}
 
-	/** The grant of a suffix gives no path in a domain that the administrators use. */
+	/**
+	 * An older node could not read a report with a wildcard, and would keep the former
+	 * one.
+	 */
+	Optional<IngressException> findWildcardObstacle() {
+		return this.nodes.lacking(Capability.WILDCARDS)
+			.stream()
+			.findFirst()
+			.map((node) -> new IngressException(node + " has an older version of DockerMod, which knows no wildcards",
+					"upgrade " + node));
+	}
+
 	private Predicate<Replica> intrudesAmong(List<Replica> replicas) {
-		Set<String> reserved = replicas.stream()
-			.filter((replica) -> replica.owner().isEmpty())
-			.map((replica) -> replica.site().domain())
-			.collect(Collectors.toCollection(HashSet::new));
-		this.store.grants().map(Grant::name).forEach(reserved::remove);
-		return (replica) -> !replica.owner().isEmpty() && reserved.contains(replica.site().domain());
+		ReservedDomains reserved = ReservedDomains.of(replicas, this.store.grants());
+		return (replica) -> reserved.excludes(replica.owner(), replica.site().domain());
 	}
 
 	private Stream<Report> reports() {
@@ -235,7 +242,8 @@ public final class Sites {
 			.filter(intrudesAmong(replicas))
 			.forEach((replica) -> problems.add(replica.problem(replica.node(), replica.claimed(),
 					replica.title() + " gets no requests, because the administrators use its domain",
-					"choose another one, or ask them to grant you exactly this name")));
+					replica.site().isWildcard() ? "choose another one"
+							: "choose another one, or ask them to grant you exactly this name")));
 		replicas.stream()
 			.filter(hasUnreadLabel())
 			.forEach((replica) -> problems.add(withoutRequests(replica, older(replica.node()))));
@@ -272,6 +280,10 @@ public final class Sites {
 			return attempt.problem().withOwner(site.owner());
 		}
 		Replica first = site.replicas().getFirst();
+		if (!Renewals.isAutomatic(domain) && this.store.certificate(domain) == null) {
+			return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), first.claimed(),
+					"it has no certificate", Renewals.remedyFor(domain));
+		}
 		if (!this.store.hasRoomFor(site)) {
 			return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), first.claimed(),
 					"its grant has had certificates for " + Grant.MOST_DOMAINS + " domains",

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.bytes.Sha256;
-import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.http.HttpStatus;
 
 /**
  * The dynamic configuration of Traefik. It is JSON, which Traefik reads as YAML.
@@ -33,16 +34,11 @@ record TraefikFile(String text, String marker) {
 	 * @param own the administrators' middlewares
 	 */
 	static TraefikFile of(List<Site> sites, Map<SiteAddress, List<Replica>> targets, List<Middleware> own,
-			List<SiteCertificate> certificates, TrustedProxies trusted, int challengePort) {
+			List<SiteCertificate> certificates, List<Grant> grants, TrustedProxies trusted, int challengePort) {
 		ObjectNode root = JsonNodeFactory.instance.objectNode();
 		TraefikHttp http = new TraefikHttp(root.putObject("http"));
 		writeOwnPaths(http, challengePort);
-		new SiteRouters(http, own, trusted).write(sites, targets,
-				certificates.stream()
-					.flatMap((each) -> each.names().stream())
-					.filter(SiteAddress::isDomain)
-					.distinct()
-					.toList());
+		new SiteRouters(http, own, trusted).write(sites, targets, new VacantDomains(sites).find(certificates, grants));
 		certificates.forEach((certificate) -> root.withObjectProperty("tls")
 			.withArrayProperty("certificates")
 			.addObject()

@@ -8,7 +8,7 @@ import com.deblox.dockermod.fuzz.FuzzTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A label with domains is refused, or means plain host names and paths.
+ * A label with domains is refused, or means plain host names, wildcards and paths.
  */
 class DomainFuzzTarget extends FuzzTarget {
 
@@ -22,10 +22,11 @@ class DomainFuzzTarget extends FuzzTarget {
 			return false;
 		}
 		for (SiteAddress site : sites) {
-			URI uri = URI.create("https://" + site).normalize();
-			assertThat(uri.getHost()).isEqualTo(site.domain());
+			URI uri = URI.create("https://" + site.serverName() + site.path()).normalize();
+			assertThat(uri.getHost()).isEqualTo(site.serverName());
+			assertThat(site.domain()).isIn(site.serverName(), "*." + site.serverName());
 			assertThat(uri.getPath()).isEqualTo(site.path());
-			assertThat(site.toString()).doesNotContain("`", "{", "(", "*");
+			assertThat(site.serverName() + site.path()).doesNotContain("`", "{", "(", "*");
 			assertThat(SiteAddress.parseAll(site.toString())).containsExactly(site);
 		}
 		return true;

@@ -118,8 +118,9 @@ class DomainLabelsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "https://shop.test", "*.shop.test", "shop", "10.0.0.1", "shop.test:80", "a.test/../b",
-			"a.test`", "straße.test", "a..test", "," })
+	@ValueSource(
+			strings = { "https://shop.test", "*.test", "a.*.shop.test", "*a.shop.test", "*.*.shop.test", "**.shop.test",
+					"shop", "10.0.0.1", "shop.test:80", "a.test/../b", "a.test`", "straße.test", "a..test", "," })
 	void wrongDomainIsAMistake(String domain) {
 		this.labels.put(Labels.DOMAIN, domain);
 		assertThat(read().mistake()).hasMessageContaining("is no domain");

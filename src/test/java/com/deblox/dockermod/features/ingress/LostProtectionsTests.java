@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,22 +19,37 @@ class LostProtectionsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					/admin=office      | /admin=zip         | a.test/admin loses its protection by office, and will be open to everybody.
-					=zip /admin=office | =zip               | a.test/admin loses its protection by office, and will be open to everybody.
-					=office            | =office /admin=zip | a.test/admin loses its protection by office, and will be open to everybody.
-					=office            | =staff             | a.test loses its protection by office, and will be behind staff.
+					/admin=office      | /admin=zip         | x.a.test/admin loses its protection by office, and will be open to everybody.
+					=zip /admin=office | =zip               | x.a.test/admin loses its protection by office, and will be open to everybody.
+					=office            | =office /admin=zip | x.a.test/admin loses its protection by office, and will be open to everybody.
+					=office            | =staff             | x.a.test loses its protection by office, and will be behind staff.
 					=zip /admin=office | =office            | ''
 					/admin=office      | /adm=zip           | ''
+					*/admin=office     | */admin=office =zip | x.a.test/admin loses its protection by office, and will be open to everybody.
+					*=zip =office      | *=zip              | x.a.test loses its protection by office, and will be open to everybody.
+					*=office =office   | *=office           | ''
 					""")
 	void compareNamesEachAddressThatAnswersWithoutItsProtection(String before, String after, String warning) {
 		assertThat(String.join("", new LostProtections(STORED::get).compare(routes(before), routes(after)).toList()))
 			.isEqualTo(warning);
 	}
 
+	@Test
+	void findBypassesNamesTheExactNamesWithoutTheProtectedPathOfTheirWildcard() {
+		assertThat(new LostProtections(STORED::get)
+			.findBypasses(IngressBeans.labels("domain=a.test,*.a.test,x.a.test,y.a.test",
+					"domain.admin=*.a.test/admin,y.a.test/admin", "middlewares.admin=office")))
+			.singleElement()
+			.asString()
+			.startsWith("x.a.test/admin is open to everybody");
+	}
+
 	private static List<LostProtections.Route> routes(String text) {
 		return Stream.of(text.split(" ", -1))
 			.map((route) -> route.split("=", -1))
-			.map((parts) -> new LostProtections.Route(new SiteAddress("a.test", parts[0]), List.of(parts[1])))
+			.map((parts) -> new LostProtections.Route(
+					new SiteAddress(parts[0].startsWith("*") ? "*.a.test" : "x.a.test", parts[0].replace("*", "")),
+					List.of(parts[1])))
 			.toList();
 	}
 

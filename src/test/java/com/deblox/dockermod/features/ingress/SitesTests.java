@@ -36,6 +36,8 @@ class SitesTests extends ServedApi {
 
 	private static final String SHOP = "shop.example.test";
 
+	private static final String WILDCARD = "*.example.test";
+
 	private static final String SMALL = "{\"compress\": {}}";
 
 	private final TestClock clock = new TestClock();
@@ -84,6 +86,51 @@ class SitesTests extends ServedApi {
 		assertThat(serving()).containsExactly("hidden", "login");
 		assertThat(this.sites.all()).extracting(Site::owner).containsExactly("", "ada");
 		assertThat(problems()).contains("another owner has the address");
+	}
+
+	@Test
+	void wildcardOfTheAdministratorsKeepsItsTenantsAndTakesNoEarlierName() {
+		this.store.putGrant(WILDCARD, "ada");
+		publish(replica("", "saas", WILDCARD, 2), replica("ada", "early", "early.example.test", 1),
+				replica("ada", "tenant", SHOP, 3), replica("ada", "path", WILDCARD + "/login", 3));
+		assertThat(serving()).containsExactly("saas", "early");
+		assertThat(obstacles("ada", "tenant", SHOP)).contains("ada may not use " + SHOP);
+		assertThat(obstacles("ada", "path", WILDCARD + "/login")).contains("the administrators use " + WILDCARD);
+		assertThat(obstacles("ada", "early", "early.example.test")).isEmpty();
+		assertThat(obstacles("", "saas", WILDCARD)).contains("ada would lose early.example.test");
+		this.store.putGrant(SHOP, "ada");
+		assertThat(serving()).containsExactly("saas", "early", "tenant");
+	}
+
+	@Test
+	void wildcardOfAUserNeedsAGrantOfAllItsNames() {
+		publish(replica("ada", "saas", WILDCARD, 1));
+		this.store.putGrant(SHOP, "ada");
+		assertThat(serving()).isEmpty();
+		assertThat(obstacles("ada", "saas", WILDCARD)).contains("domains grant \"*.example.test\" ada");
+		this.store.putGrant(WILDCARD, "ada");
+		assertThat(serving()).containsExactly("saas");
+	}
+
+	@Test
+	void wildcardCausesNoOrderAndNeedsACertificateUnlessItIsPrivate() throws InterruptedException {
+		publish(replica("", "saas", WILDCARD, 1), replica("", "apps", "*.apps.internal", 1));
+		assertThat(obstacles("", "apps", "*.apps.internal")).isEmpty();
+		assertThat(ordersAfter(Duration.ZERO)).isZero();
+		assertThat(this.store.certificatesFor(Stream.of())).flatMap(SiteCertificate::names)
+			.containsExactly("*.apps.internal");
+		String command = "dockermod certificates order \"*.example.test\" --dns";
+		assertThat(problems()).contains(command);
+		assertThat(obstacles("", "saas", WILDCARD)).contains(command);
+		this.store.putOwn(WILDCARD, IngressBeans.certificate(SiteCertificate.OWN, WILDCARD, this.clock.instant()));
+		assertThat(problems() + obstacles("", "saas", WILDCARD)).isEmpty();
+		assertThat(ordersAfter(Duration.ofDays(100))).isZero();
+		assertThat(obstacles("", "saas", WILDCARD)).contains(command);
+	}
+
+	private String obstacles(String owner, String project, String domain) {
+		return String.join(" ", new SitePlans(this.store, this.sites).findObstacles(
+				new SitePlans.Service(owner, project, IngressBeans.labels("domain=" + domain), null, (host) -> true)));
 	}
 
 	@Test

@@ -103,6 +103,7 @@ class TraefikFileTests {
 			checkHeaders();
 			checkProxyProtocol();
 			checkVersions();
+			checkWildcards();
 			checkAccessLog();
 			assertThat(log()).doesNotContain("ERR");
 		}
@@ -135,6 +136,35 @@ class TraefikFileTests {
 		assertThat(get("changing.test", "/", Visitor.login("ada", "secret"))).contains("page /");
 		assertThat(get("changing.test", "/", "")).startsWith("HTTP/1.0 401");
 		assertThat(get("vacant.test", "/", "")).startsWith("HTTP/1.0 503");
+	}
+
+	private void checkWildcards() throws IOException {
+		for (String tenant : List.of("one.saas.test", "former.saas.test", "own.saas.test")) {
+			assertThat(get(tenant, "/a", "")).contains("page /a", "Host=[" + tenant + "]");
+			assertThat(get(tenant, "/a/long/path", "")).startsWith("HTTP/1.0 401");
+			assertThat(get(tenant, "/a/Long/path", "")).startsWith("HTTP/1.0 403");
+			assertThat(get(tenant, "/b/..%2Fa/long/path", "")).startsWith("HTTP/1.0 403");
+		}
+		for (String other : List.of("saas.test", "a.b.saas.test", "asaas.test")) {
+			assertThat(get(other, "/", "")).as(other).startsWith("HTTP/1.0 404");
+		}
+		for (String exact : List.of("exact.saas.test", "EXACT.saas.test", "exact.saas.test.", "exact.saas.test:443")) {
+			assertThat(get(exact, "/", "")).as(exact).startsWith("HTTP/1.0 401");
+		}
+		assertThat(get("own.saas.test", "/Admin", "")).startsWith("HTTP/1.0 403");
+		assertThat(get("open.saas.test", "/a/long/path", "")).contains("page /a/long/path");
+		assertThat(get("open.saas.test", "/b/..%2Fc", "")).contains("page /b");
+		String forwarded = "X-Forwarded-Proto: https\r\nX-Forwarded-For: 192.0.2.1\r\nX-Forwarded-Host: forged\r\n";
+		for (int port : List.of(this.port, this.plainPort)) {
+			assertThat(from(BALANCER, port, "two.saas.test", "/", forwarded)).contains("page /", "Host=[two.saas.test]")
+				.doesNotContain("forged", "*");
+			for (String closed : List.of("stopped.saas.test", "foreign.saas.test", "bobs.saas.test")) {
+				assertThat(get(closed, "/a/long/path", "")).as(closed).startsWith("HTTP/1.0 503");
+				assertThat(from(BALANCER, port, closed, "/", forwarded)).as(closed).startsWith("HTTP/1.0 503");
+			}
+		}
+		assertThat(from("127.0.0.1", this.plainPort, "one.saas.test", "/a", ""))
+			.contains("Location: https://one.saas.test/a");
 	}
 
 	private void checkAccessLog() throws IOException {
@@ -179,7 +209,7 @@ class TraefikFileTests {
 		Process traefik = start(Files.writeString(this.folder.resolve("routes.yml"),
 				TraefikFile
 					.of(sites, sites.stream().collect(Collectors.toMap(Site::address, Site::replicas)), List.of(),
-							List.of(), TRUSTED, 1)
+							List.of(), List.of(), TRUSTED, 1)
 					.text()));
 		try {
 			await().atMost(Duration.ofMinutes(1))
@@ -273,22 +303,29 @@ class TraefikFileTests {
 
 	private Path write(int application) throws IOException {
 		this.applicationPort = application;
-		List<Site> sites = Site.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"),
-				replica("shop.test/admin"), replica("shop.test/admin/open"),
-				replica("shop.test/unknown", "here", "unknown"), replica("shop.test/broken", "broken"),
-				replica("shop.test/@team/a.b", "password"), replica("office.test/public"),
-				replica("office.test", "office"), replica("shop.test/api", "here", "headers", "strip", "retry"),
-				replica("moved.test", "moved"), replica("www.test", "www"), replica("new.test", "www", "headers"),
-				replica("slow.test", "slow"), replica("changing.test", "password"), replica("changing.test", "next")));
+		List<Site> sites = Site
+			.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"), replica("shop.test/admin"),
+					replica("shop.test/admin/open"), replica("shop.test/unknown", "here", "unknown"),
+					replica("shop.test/broken", "broken"), replica("shop.test/@team/a.b", "password"),
+					replica("office.test/public"), replica("office.test", "office"),
+					replica("shop.test/api", "here", "headers", "strip", "retry"), replica("moved.test", "moved"),
+					replica("www.test", "www"), replica("new.test", "www", "headers"), replica("slow.test", "slow"),
+					replica("changing.test", "password"), replica("changing.test", "next"), replica("*.saas.test"),
+					replica("*.saas.test/a/long/path", "password"), replica("exact.saas.test", "password"),
+					replica("own.saas.test/admin", "password"), replica("open.saas.test"),
+					stopped("shop", "stopped.saas.test"), stopped("blog", "foreign.saas.test/api")));
 		TraefikFile file = TraefikFile.of(sites,
-				sites.stream().collect(Collectors.toMap(Site::address, Site::replicas)),
+				sites.stream()
+					.collect(Collectors.toMap(Site::address,
+							(site) -> site.replicas().stream().filter(Replica::canServe).toList())),
 				Stream
 					.concat(MIDDLEWARES.entrySet().stream(),
 							Stream.of(Map.entry("next", MIDDLEWARES.getOrDefault("password", ""))))
 					.map((each) -> new Middleware(each.getKey(), each.getValue()))
 					.toList(),
-				List.of(IngressBeans.certificate(SiteCertificate.ACME, "vacant.test", Instant.now())), TRUSTED,
-				application);
+				List.of(IngressBeans.certificate(SiteCertificate.ACME, "vacant.test", Instant.now()),
+						IngressBeans.certificate(SiteCertificate.ACME, "former.saas.test", Instant.now())),
+				List.of(new Grant("bobs.saas.test", "bob"), new Grant("*.saas.test", "ada")), TRUSTED, application);
 		return Files.writeString(this.folder.resolve("routes.yml"), file.text());
 	}
 
@@ -329,6 +366,11 @@ class TraefikFileTests {
 		return new Replica(site + middlewares.length, "a", "", "shop", "web", SiteAddress.parseAll(site).getFirst(), 1,
 				new Replica.Endpoint("", "", "127.0.0.1", this.applicationPort, null), false,
 				new Replica.Guard(List.of(middlewares), true), null, null);
+	}
+
+	private static Replica stopped(String project, String site) {
+		return new Replica(site, "a", "", project, "web", SiteAddress.parseAll(site).getFirst(), 1, null, false,
+				new Replica.Guard(List.of(), false), null, null);
 	}
 
 }
