@@ -4,6 +4,8 @@
 # use_cache copy|extract JAVA-OPTION... changes $jar and $faster if there is a cache for $jar and $java. Otherwise, it starts to make
 # one in the background. Each build has its own folder, because Java 25 would run cached classes even with another jar.
 use_cache() {
+  # Java refuses an AOT cache beside these options.
+  case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in *-Xshare:* | *SharedArchiveFile* | *ClassList*) return ;; esac
   # With sudo, the home folder can be another user's.
   [ -n "$XDG_CACHE_HOME" ] || [ -O "$HOME" ] || return
   caches=${XDG_CACHE_HOME:-$HOME/.cache}/dockermod

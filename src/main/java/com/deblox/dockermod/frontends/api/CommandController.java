@@ -33,7 +33,7 @@ class CommandController implements AutoCloseable {
 			#!/bin/sh
 			case ${LC_CTYPE:-${LANG:-C}} in C | POSIX) export LC_CTYPE=C.UTF-8 ;; esac
 			java=${JAVA_HOME:+$JAVA_HOME/bin/}java jar=$0 faster=-Xshare:auto
-			options='OPTIONS -XX:+IgnoreUnrecognizedVMOptions -Xss512k -XX:-UsePerfData -Xlog:disable
+			options='@OPTIONS@ -XX:+IgnoreUnrecognizedVMOptions -Xss512k -XX:-UsePerfData -Xlog:disable
 			  -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-AOTAdapterCaching'
 			FUNCTIONS
 			use_cache copy $options 2>/dev/null
@@ -45,7 +45,7 @@ class CommandController implements AutoCloseable {
 			setlocal\r
 			set "DOCKERMOD_JAVA=java"\r
 			if defined JAVA_HOME set "DOCKERMOD_JAVA=%JAVA_HOME%\\bin\\java"\r
-			"%DOCKERMOD_JAVA%" OPTIONS -jar "%~f0" %*\r
+			"%DOCKERMOD_JAVA%" @OPTIONS@ -jar "%~f0" %*\r
 			exit /b %errorlevel%\r
 			""";
 
@@ -65,7 +65,7 @@ class CommandController implements AutoCloseable {
 	}
 
 	private void send(String script, HttpServletResponse response) throws IOException {
-		byte[] launcher = script.replace("OPTIONS", OPTIONS).getBytes(StandardCharsets.US_ASCII);
+		byte[] launcher = script.replace("@OPTIONS@", OPTIONS).getBytes(StandardCharsets.US_ASCII);
 		FileChannel jar = jar();
 		response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
 		response.setContentLengthLong(launcher.length + jar.size());

@@ -154,6 +154,7 @@ class ContextsTests {
 			}
 		}, (found) -> Files.exists(found.resolve("files")));
 		assertThat(usesCache(command, "")).isTrue();
+		assertThat(usesCache(command, "", "-Xshare:off")).as("Java would refuse it").isFalse();
 		Path aside = Files.move(cache.resolve("jar"), home.resolve("aside"));
 		assertThat(usesCache(command, "true")).as("a part is missing").isFalse();
 		Files.move(aside, cache.resolve("jar"));
@@ -162,13 +163,17 @@ class ContextsTests {
 	}
 
 	private static boolean usesCache(Path command, String ci) throws IOException {
+		return usesCache(command, ci, "");
+	}
+
+	private static boolean usesCache(Path command, String ci, String option) throws IOException {
 		Path log = command.resolveSibling("classes.log");
 		ProcessBuilder shell = new ProcessBuilder("sh", command.toString(), "version");
 		shell.environment().clear();
 		shell.environment()
 			.putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", String.valueOf(command.getParent()), "XDG_CACHE_HOME",
 					command.resolveSibling("my cache").toString(), "JAVA_HOME", System.getProperty("java.home"), "CI",
-					ci, "_JAVA_OPTIONS", "-Xlog:class+load:file=" + log));
+					ci, "_JAVA_OPTIONS", option + " -Xlog:class+load:file=" + log));
 		ProgramRun run = ProgramRun.of(shell, "", Duration.ofMinutes(2));
 		assertThat(run.text()).as(run.errors()).startsWith("DockerMod " + ProgramVersion.current());
 		assertThat(run.errors()).startsWith("Picked up").hasLineCount(1);
