@@ -14,6 +14,9 @@ jobs:
       fail-fast: false
       matrix:
         part: [image, site, service, bytes, faults, life, upgrade, variants, outages, load, tour]
+        include:
+          # no part of a release, but the folder whose other tests script/test all skips without BuildKit's image
+          - part: builds
     runs-on: ubuntu-24.04
     # The longest part needs about 130 minutes on two cores.
     timeout-minutes: 300
@@ -25,7 +28,7 @@ jobs:
         - /var/tmp
         - /var/cache
     steps:
-      - run: apt-get update && apt-get install --yes ca-certificates curl git procps unzip
+      - run: apt-get update && apt-get install --yes ca-certificates curl git procps skopeo unzip
       # the upgrade tests build earlier commits
       - uses: actions/checkout@v5
         with:
@@ -44,7 +47,11 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      - run: script/test release ${{ matrix.part }}
+      # Without BuildKit's image, the tests of users' builds are skipped. The container has no Docker daemon that could pull it.
+      - run: |
+          skopeo copy --retry-times 3 docker://docker.io/moby/buildkit:rootless docker-archive:/var/tmp/builder.tar:moby/buildkit:rootless
+          echo DOCKERMOD_LAB_BUILDER=/var/tmp/builder.tar >>"$GITHUB_ENV"
+      - run: script/test ${{ matrix.part != 'builds' && 'release' || '' }} ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v5
         with:
