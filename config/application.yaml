@@ -128,6 +128,7 @@
 #    drain-time: 5s                # how long a replica runs on after it has left the names and the proxies
 #  ingress:                        # domains with HTTPS: see docs/domains.md
 #    image: traefik:v3.7
+#    lego-image: goacme/lego:v4.35.2  # for the DNS challenge
 #    acme-directory: https://acme-v02.api.letsencrypt.org/directory
 #    acme-ca-file: /etc/dockermod/acme-ca.pem  # only if the host does not trust that directory
 #    check-dns: true               # false: orders a certificate even if the domain seems to lead elsewhere

@@ -128,6 +128,24 @@ miniflux_stand_in() {
   add_image "$1" "{$config,\"Labels\":{\"version\":\"2.2.7\"}}" miniflux/miniflux:2.2.7
 }
 
+# Only Debian's unstable has lego 4.35. The image also has a DNS provider for lego's "exec", which writes to Pebble's name server.
+lego_stand_in() {
+  local root=$1/root
+  mkdir "$1/lego"
+  (cd "$1/lego" && unpack_packages sid lego) || die "apt-get could not get lego from Debian's unstable."
+  install "$1/lego/root/usr/bin/lego" "$root/lego"
+  [[ $("$root/lego" --version) == *' 4.'* ]] || die "Debian's unstable no longer has lego 4: take it from another release."
+  add_libraries "$root" "$root/lego"
+  cat >"$root/bin/lab-dns" <<'END'
+#!/bin/sh
+case $LAB_DNS_TOKEN in right-*) ;; *) echo "the lab's DNS refuses the token $LAB_DNS_TOKEN" && exit 1 ;; esac
+[ "$1" = present ] && verb=set-txt || verb=clear-txt
+exec wget -qO- --post-data "{\"host\": \"$2\", \"value\": \"$3\"}" "$LAB_DNS_API/$verb"
+END
+  chmod +x "$root/bin/lab-dns"
+  add_image "$1" '{"Env":["PATH=/bin"],"Entrypoint":["/lego"],"ExposedPorts":{"80/tcp":{}}}' goacme/lego:v4.35.2
+}
+
 caddy_stand_in() {
   local root=$1/root
   mkdir "$1/caddy"

@@ -21,7 +21,7 @@
 
   let { project }: { project: Overview } = $props();
 
-  const SOURCES: Record<string, string> = { acme: 'ACME certificate', cluster: "Certificate of the cluster's CA", own: 'Your own certificate' };
+  const SOURCES: Record<string, string> = { acme: 'ACME certificate', cluster: "Certificate of the cluster's CA", dns: 'ACME certificate (DNS challenge)', own: 'Your own certificate' };
 
   const path = $derived(listingOf('containers/json', project.name));
   const ids = $derived(project.members.map(({ containerId }) => containerId).join());

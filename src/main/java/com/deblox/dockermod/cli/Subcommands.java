@@ -29,6 +29,7 @@ import com.deblox.dockermod.cli.containers.UpdateCommand;
 import com.deblox.dockermod.cli.domains.CertificatesCommand;
 import com.deblox.dockermod.cli.domains.DomainsCommand;
 import com.deblox.dockermod.cli.domains.IngressCommand;
+import com.deblox.dockermod.cli.domains.OrderCertificateCommand;
 import com.deblox.dockermod.cli.domains.RemoveCertificateCommand;
 import com.deblox.dockermod.cli.logs.LogsCommand;
 import com.deblox.dockermod.cli.nodes.ClusterCommand;
@@ -105,10 +106,11 @@ final class Subcommands {
 			Subcommand.of("domains", "List the domains, with their replicas and certificates", DomainsCommand::new,
 					Trait.LS),
 			Subcommand.member("domains grant", Trait.CHANGE), Subcommand.member("domains revoke", Trait.CHANGE),
-			Subcommand.of("certificates", "List, add and renew certificates, and print the CAs",
+			Subcommand.of("certificates", "List, order, add and renew certificates, and print the CAs",
 					CertificatesCommand::new, Trait.LS),
-			Subcommand.renamed("certificates add", "ingress add-certificate", CertificatesCommand.Add::new,
-					Trait.CHANGE),
+			Subcommand
+				.renamed("certificates add", "ingress add-certificate", CertificatesCommand.Add::new, Trait.CHANGE),
+			Subcommand.member("certificates order", OrderCertificateCommand::new, Trait.CHANGE),
 			Subcommand.renamed("certificates remove", "ingress remove-certificate", RemoveCertificateCommand::new,
 					Trait.CHANGE),
 			Subcommand.renamed("certificates renew", "domains renew", CertificatesCommand.Renew::new, Trait.CHANGE),

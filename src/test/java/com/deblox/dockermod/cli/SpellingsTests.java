@@ -18,6 +18,7 @@ class SpellingsTests {
 		.json("/cluster/nodes/a/undrain", "{}")
 		.json("/cluster/nodes/a/register", "{}")
 		.json("/cluster/domains", "{}")
+		.json("/cluster/ingress", "{}")
 		.json("/cluster/domains/a.test/renew", "{}")
 		.json("/cluster/domains/authority", "{\"certificate\": \"of domains\"}")
 		.json("/cluster/ingress/certificates", "{\"names\": [\"a.test\"]}")

@@ -34,6 +34,7 @@ class SubcommandsTests {
 			certificates add: change unless --dry-run
 			certificates cluster-ca:
 			certificates domains-ca:
+			certificates order: change unless --dry-run
 			certificates remove: change unless --dry-run
 			certificates renew: change unless --dry-run
 			certificates replace-keys: change unless --dry-run

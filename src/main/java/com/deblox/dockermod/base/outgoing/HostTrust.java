@@ -11,6 +11,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The certificate authorities of Java, of the host and of {@code SSL_CERT_FILE}. The
  * package and the image have their own Java, which does not read the host's.
  */
-final class HostTrust {
+public final class HostTrust {
 
 	/** The bundles of Debian, of Red Hat and of SUSE. */
 	static final List<Path> BUNDLES = List.of(Path.of("/etc/ssl/certs/ca-certificates.crt"),
@@ -45,8 +46,7 @@ final class HostTrust {
 					|| System.getProperty("javax.net.ssl.keyStore") != null) {
 				return SSLContext.getDefault();
 			}
-			Set<Certificate> authorities = new HashSet<>(named(environment.getOrDefault("SSL_CERT_FILE", "")));
-			bundles.forEach((bundle) -> authorities.addAll(read(bundle)));
+			Set<Certificate> authorities = inFiles(environment, bundles);
 			authorities.addAll(List.of(((X509TrustManager) managers(null)[0]).getAcceptedIssuers()));
 			KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
 			store.load(null, null);
@@ -63,6 +63,21 @@ final class HostTrust {
 		catch (GeneralSecurityException | IOException ex) {
 			throw new OutgoingException(OutgoingException.Kind.TLS, "Java cannot load its certificates: " + ex);
 		}
+	}
+
+	/**
+	 * Returns those of the host and of {@code SSL_CERT_FILE}, for a program in a
+	 * container.
+	 */
+	public static List<X509Certificate> ofHost(Map<String, String> environment) throws OutgoingException {
+		return inFiles(environment, BUNDLES).stream().map(X509Certificate.class::cast).toList();
+	}
+
+	private static Set<Certificate> inFiles(Map<String, String> environment, List<Path> bundles)
+			throws OutgoingException {
+		Set<Certificate> authorities = new HashSet<>(named(environment.getOrDefault("SSL_CERT_FILE", "")));
+		bundles.forEach((bundle) -> authorities.addAll(read(bundle)));
+		return authorities;
 	}
 
 	private static TrustManager[] managers(@Nullable KeyStore store) throws GeneralSecurityException {

@@ -99,7 +99,10 @@ public final class CertificatesCommand implements Runnable {
 
 		private final DomainsCommand domains;
 
-		@Parameters(paramLabel = "DOMAIN", description = "The domain, without a path")
+		private final IngressCommand ingress;
+
+		@Parameters(paramLabel = "DOMAIN",
+				description = "The domain without a path, or a name of an ordered certificate")
 		private String domain = "";
 
 		@Option(names = "--dry-run", description = DryRun.HELP)
@@ -107,15 +110,29 @@ public final class CertificatesCommand implements Runnable {
 
 		public Renew(Invocation parent) {
 			this.domains = new DomainsCommand(parent);
+			this.ingress = new IngressCommand(parent);
 		}
 
 		@Override
 		public Integer call() {
-			boolean hasOwn = this.domains.ask("GET", DomainsCommand.PATH, null)
+			List<JsonNode> served = this.domains.ask("GET", DomainsCommand.PATH, null)
 				.path("domains")
 				.valueStream()
-				.anyMatch((site) -> CliJson.text(site, "domain").equalsIgnoreCase(this.domain)
-						&& CliJson.text(site.path("certificate"), "source").equals("own"));
+				.filter((site) -> CliJson.text(site, "domain").equalsIgnoreCase(this.domain))
+				.map((site) -> site.path("certificate"))
+				.toList();
+			String order = (served.isEmpty() ? this.ingress.ask("GET", IngressCommand.PATH, null)
+				.path("certificates")
+				.valueStream()
+				.filter((one) -> CliJson.texts(one, "names").contains(this.domain)) : served.stream())
+				.filter((one) -> one.has("provider"))
+				.map((one) -> CliJson.texts(one, "names").getFirst())
+				.findFirst()
+				.orElse(null);
+			if (order != null) {
+				return repeat(order);
+			}
+			boolean hasOwn = served.stream().anyMatch((one) -> CliJson.text(one, "source").equals("own"));
 			return this.domains
 				.change("POST", DockerPath.of("cluster", "domains", this.domain, "renew"), this.dryRun, "The cluster "
 						+ (this.dryRun ? "would ask" : "asks") + " for a new certificate for " + this.domain
@@ -124,11 +141,23 @@ public final class CertificatesCommand implements Runnable {
 								: ". 'dockermod domains' shows the result."));
 		}
 
+		private int repeat(String order) {
+			if (this.dryRun) {
+				return this.ingress.preview("repeat the order of " + order);
+			}
+			this.ingress.ask("POST", DockerPath.of("cluster", "ingress", "orders", order, "renew"), null);
+			this.ingress.parent()
+				.out()
+				.printNow("The cluster repeats the order of " + order
+						+ ". 'dockermod certificates' shows the result, and 'dockermod problems' a failure.");
+			return ExitStatus.SUCCESS;
+		}
+
 	}
 
 	/** {@code dockermod certificates replace-keys}. */
 	@Command(
-			description = "Replaces the key of the CA for private names, which is also the key of the account at Let's Encrypt. The nodes then get a new certificate for each domain, except those with an added one. Clients of private names must trust the new CA.")
+			description = "Replaces the key of the CA for private names, which is also the key of the account at Let's Encrypt. The nodes then get a new certificate for each domain, also for the ordered ones, but not for those with an added one. Clients of private names must trust the new CA.")
 	public static final class ReplaceKeys implements Callable<Integer> {
 
 		private final Invocation parent;

@@ -287,7 +287,9 @@ public final class IngressCommand implements Runnable {
 	void printCertificate(JsonNode certificate) {
 		this.parent.out()
 			.printNow("The cluster has your certificate for " + String.join(", ", CliJson.texts(certificate, "names"))
-					+ ", which is valid until " + CliJson.text(certificate, "expires") + ".");
+					+ ", which is valid until " + CliJson.text(certificate, "expires") + "."
+					+ (certificate.has("provider")
+							? " The nodes renew it through " + CliJson.text(certificate, "provider") + "." : ""));
 		if (certificate.has("warning")) {
 			this.parent.err().printNow(CliJson.text(certificate, "warning"));
 		}

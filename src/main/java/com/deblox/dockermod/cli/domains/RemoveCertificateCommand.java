@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * others.
  */
 @Command(name = "remove-certificate",
-		description = "Gets other certificates for the sites of one that you have added, and then removes it. If an order fails, it stays.")
+		description = "Gets other certificates for the sites of one that you have added or ordered, and then removes it with the variables of its order. If an order fails, it stays.")
 public final class RemoveCertificateCommand implements Callable<Integer> {
 
 	private final IngressCommand ingress;

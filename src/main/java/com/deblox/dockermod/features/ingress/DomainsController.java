@@ -66,7 +66,7 @@ class DomainsController {
 		return new Domain(site.address().domain(), site.address().path(), ProjectName.labelOf(site.owner()),
 				site.replicas().stream().map(Replica::title).distinct().sorted().toList(), this.sites.countReady(site),
 				site.replicas().size(), site.middlewares(),
-				(certificate != null) ? ShownCertificate.of(certificate) : null);
+				(certificate != null) ? ShownCertificate.of(certificate, this.store.orders().of(certificate)) : null);
 	}
 
 	@PostMapping("/cluster/domains/{name}/renew")

@@ -9,6 +9,7 @@ import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.requests.LogCollector;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,9 +18,9 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IngressProperties.class)
 @Import({ Sites.class, SitePlans.class, LocalReplicas.class, RoutePorts.class, NamespaceRules.class,
-		ProxyContainer.class, ProxySupply.class, IngressHost.class, AcmeIssuer.class, Renewals.class,
-		IngressTasks.Parts.class, LabelWarnings.class, DeploySites.class, SiteRisks.class, SiteCheck.class,
-		IngressFilter.class, AccessLog.class, LogCollector.class })
+		ProxyContainer.class, ProxySupply.class, IngressHost.class, AcmeIssuer.class, Renewals.class, ImagePulls.class,
+		LegoHelper.class, DnsOrders.class, IngressTasks.Parts.class, LabelWarnings.class, DeploySites.class,
+		SiteRisks.class, SiteCheck.class, IngressFilter.class, AccessLog.class, LogCollector.class })
 class IngressConfiguration {
 
 	@Bean

@@ -74,7 +74,9 @@ class IngressController {
 
 	private Ingress show(List<Finding> firewalls) {
 		return new Ingress(this.store.hosts().stream().map((host) -> describe(host, firewalls)).toList(),
-				this.store.ownCertificates().map(ShownCertificate::of).toList(),
+				this.store.ownCertificates()
+					.map((own) -> ShownCertificate.of(own, this.store.orders().of(own)))
+					.toList(),
 				this.store.middlewares()
 					.map((each) -> new ShownMiddleware(each.name(), each.type(), each.flaw()))
 					.toList(),
@@ -158,18 +160,14 @@ class IngressController {
 			SiteCertificate certificate = SiteCertificate.parse(body.path("certificate").asString(),
 					body.path("key").asString(), this.clock.instant());
 			String name = certificate.names().getFirst();
-			List<String> dropped = this.store.droppedBy(certificate, this.sites.domains());
-			if (!dropped.isEmpty()) {
-				throw new EngineException(ErrorCode.CONFLICT, null, "The certificate would replace your one for " + name
-						+ ", but does not cover " + String.join(", ", dropped)
-						+ ": send one that does, or first run \"dockermod certificates remove '" + name + "'\"");
-			}
+			this.store.checkReplacement(certificate.names(), this.sites.domains());
+			this.store.orders().end(name);
 			this.store.putOwn(name, certificate);
 			this.sites.domains()
 				.stream()
 				.filter(certificate::covers)
 				.forEach((domain) -> this.store.putAttempt(domain, null));
-			return ShownCertificate.of(certificate);
+			return ShownCertificate.of(certificate, null);
 		}
 		catch (IngressException ex) {
 			throw BadRequests.badRequest(String.valueOf(ex.getMessage()));
@@ -190,6 +188,7 @@ class IngressController {
 				throw new EngineException(ErrorCode.CONFLICT, null, "The site " + wildcard
 						+ " needs this certificate: remove its containers first, or replace the certificate with 'dockermod certificates order' or 'add'");
 			});
+		this.store.orders().end(name);
 		this.store.putOwn(name, null);
 		return show(List.of());
 	}
@@ -242,8 +241,12 @@ class IngressController {
 
 	private JsonNode read(HttpServletRequest request, MessageField... fields) throws IOException {
 		checkRights(request);
+		return readFields(request, List.of(fields));
+	}
+
+	static JsonNode readFields(HttpServletRequest request, List<MessageField> fields) throws IOException {
 		ObjectNode body = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
-		List<String> names = Stream.of(fields).map(MessageField::name).toList();
+		List<String> names = fields.stream().map(MessageField::name).toList();
 		if (!names.containsAll(body.propertyNames())) {
 			throw BadRequests.badRequest("The body has an unknown field: use only " + String.join(" and ", names));
 		}

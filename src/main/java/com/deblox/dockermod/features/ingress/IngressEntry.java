@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record IngressEntry(String key, long changed, @Nullable String host, @Nullable Account account, @Nullable Report report,
 		@Nullable SiteCertificate certificate, @Nullable Attempt attempt, @Nullable Grant grant,
-		@Nullable Middleware middleware, @Nullable TrustedProxies trusted) implements DurableMap.Value {
+		@Nullable Middleware middleware, @Nullable TrustedProxies trusted,
+		@Nullable DnsOrder order) implements DurableMap.Value {
 
 	static IngressEntry of(String key, long changed, @Nullable Object value) {
 		return new IngressEntry(key, changed, (value instanceof String host) ? host : null,
@@ -31,7 +32,8 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 				(value instanceof SiteCertificate certificate) ? certificate : null,
 				(value instanceof Attempt attempt) ? attempt : null, (value instanceof Grant grant) ? grant : null,
 				(value instanceof Middleware middleware) ? middleware : null,
-				(value instanceof TrustedProxies trusted) ? trusted : null);
+				(value instanceof TrustedProxies trusted) ? trusted : null,
+				(value instanceof DnsOrder order) ? order : null);
 	}
 
 	/**

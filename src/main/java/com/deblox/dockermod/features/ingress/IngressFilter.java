@@ -33,15 +33,19 @@ import com.deblox.dockermod.features.ingress.probes.InputRules;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.ObjectProvider;
+
 /**
- * Answers other nodes with the access log of this host, and with its part of the
- * {@link SiteCheck}.
+ * Answers other nodes with the access log of this host and its part of the
+ * {@link SiteCheck}, and runs their orders of certificates.
  */
 public final class IngressFilter implements EngineFilter {
 
 	static final String REQUESTS = "requests";
 
 	static final String CHECK = "check";
+
+	static final String ORDER = "order";
 
 	private static final Duration TIME = Duration.ofSeconds(8);
 
@@ -55,7 +59,12 @@ public final class IngressFilter implements EngineFilter {
 
 	private final IngressProperties properties;
 
-	IngressFilter(Nodes nodes, IngressStore store, AccessLog log, DockerEngine daemon, IngressProperties properties) {
+	/** Its helpers pass the filters of this host, of which this is one. */
+	private final ObjectProvider<DnsOrders> orders;
+
+	IngressFilter(Nodes nodes, IngressStore store, AccessLog log, DockerEngine daemon, IngressProperties properties,
+			ObjectProvider<DnsOrders> orders) {
+		this.orders = orders;
 		this.nodes = nodes;
 		this.store = store;
 		this.log = log;
@@ -64,8 +73,12 @@ public final class IngressFilter implements EngineFilter {
 	}
 
 	static EngineRequest request(String verb, Object body) {
+		return request(verb, body, TIME);
+	}
+
+	static EngineRequest request(String verb, Object body, Duration time) {
 		return EngineRequest
-			.of("POST", DockerPath.of("host", "ingress", verb), RequestContext.ofNode(), Deadline.in(TIME))
+			.of("POST", DockerPath.of("host", "ingress", verb), RequestContext.ofNode(), Deadline.in(time))
 			.withBody(JsonMapper.shared().writeValueAsBytes(body));
 	}
 
@@ -81,6 +94,7 @@ public final class IngressFilter implements EngineFilter {
 		}
 		return new NodeEndpoint(this.nodes.self()).verb(REQUESTS, () -> read(request))
 			.verb(CHECK, () -> new SiteCheck.View(this.nodes.self().value(), findClosedPorts(), findWithoutRestart()))
+			.verb(ORDER, () -> this.orders.getObject().order(DockerFormat.readLeniently(request.body())))
 			.answer(request);
 	}
 

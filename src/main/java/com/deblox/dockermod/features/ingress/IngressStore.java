@@ -66,7 +66,7 @@ final class IngressStore {
 	}
 
 	static boolean outlivesHosts(String key) {
-		return Stream.of(HOST, REPORT, ATTEMPT).noneMatch(key::startsWith);
+		return Stream.of(HOST, REPORT, ATTEMPT, StoredOrders.ATTEMPT).noneMatch(key::startsWith);
 	}
 
 	/** The listener must not block. */
@@ -113,6 +113,11 @@ final class IngressStore {
 		all(ISSUED, (entry) -> (entry.certificate() != null) ? entry.key().substring(ISSUED.length()) : null)
 			.filter((domain) -> attempt(domain) == null)
 			.forEach((domain) -> putOnDisk(ATTEMPT + domain, new Attempt(0, 0, null, null)));
+		orders().replaceKeys();
+	}
+
+	StoredOrders orders() {
+		return new StoredOrders(this);
 	}
 
 	void removeHost(NodeName host) {
@@ -251,18 +256,29 @@ final class IngressStore {
 		return all(OWN, IngressEntry::certificate);
 	}
 
+	@Nullable SiteCertificate own(String name) {
+		return find(OWN + name, IngressEntry::certificate);
+	}
+
 	/**
-	 * Returns the domains that would lose their certificate to one with its first name.
+	 * Refuses a certificate if one of some domains would lose the one with the same first
+	 * name.
 	 */
-	List<String> droppedBy(SiteCertificate next, List<String> domains) {
-		SiteCertificate before = find(OWN + next.names().getFirst(), IngressEntry::certificate);
-		return (before == null || before.hasEnded(this.clock.instant())) ? List.of()
-				: domains.stream()
-					.filter((domain) -> !next.covers(domain) && ownCertificates()
-						.filter((each) -> each.covers(domain) && !each.hasEnded(this.clock.instant()))
+	void checkReplacement(List<String> names, List<String> domains) {
+		String name = names.getFirst();
+		List<String> dropped = domains.stream()
+			.filter((domain) -> !SiteCertificate.covers(names, domain)
+					&& ownCertificates().filter((each) -> each.covers(domain) && !each.hasEnded(this.clock.instant()))
+						.map((each) -> each.names().getFirst())
 						.toList()
-						.equals(List.of(before)))
-					.toList();
+						.equals(List.of(name)))
+			.toList();
+		if (!dropped.isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"The certificate would replace your one for " + name + ", but does not cover "
+							+ String.join(", ", dropped)
+							+ ": send one that does, or first run \"dockermod certificates remove '" + name + "'\"");
+		}
 	}
 
 	/** Sets or removes an administrator's certificate, by its first name. */
@@ -285,12 +301,12 @@ final class IngressStore {
 		}
 	}
 
-	private <T> @Nullable T find(String key, Function<IngressEntry, @Nullable T> value) {
+	<T> @Nullable T find(String key, Function<IngressEntry, @Nullable T> value) {
 		IngressEntry entry = this.map.copy().get(key);
 		return (entry != null) ? value.apply(entry) : null;
 	}
 
-	private <T> Stream<T> all(String prefix, Function<IngressEntry, @Nullable T> value) {
+	<T> Stream<T> all(String prefix, Function<IngressEntry, @Nullable T> value) {
 		List<T> values = new ArrayList<>();
 		for (IngressEntry entry : this.map.copy().all().subMap(prefix, prefix + Character.MAX_VALUE).values()) {
 			T one = value.apply(entry);
@@ -301,7 +317,7 @@ final class IngressStore {
 		return values.stream();
 	}
 
-	private void putOnDisk(String key, @Nullable Object value) {
+	void putOnDisk(String key, @Nullable Object value) {
 		if (!put(key, value)) {
 			throw new EngineException(ErrorCode.INTERNAL, this.self,
 					"The change may be incomplete, and a restart of all nodes can undo it, because " + this.self + " "

@@ -47,6 +47,8 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 
 	private final BackgroundTask renewing = task("ingress-certificates", this::renew);
 
+	private final BackgroundTask ordering = task("ingress-dns-orders", this::renewOrders);
+
 	private final BackgroundTask opening = task("ingress-ports", this::openPorts);
 
 	private final BackgroundTask logging = task("ingress-log", this::collectLog);
@@ -54,7 +56,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 	private final BackgroundTask disconnecting = task("ingress-lost-hosts", this::disconnect);
 
 	private final List<BackgroundTask> all = List.of(this.reading, this.publishing, this.supplying, this.routing,
-			this.renewing, this.opening, this.logging, this.disconnecting);
+			this.renewing, this.ordering, this.opening, this.logging, this.disconnecting);
 
 	private final LostHosts lostHosts = LostHosts.create();
 
@@ -88,7 +90,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 
 	private void changed() {
 		if (this.store.isOwnHost()) {
-			List.of(this.routing, this.supplying, this.renewing).forEach(BackgroundTask::wake);
+			List.of(this.routing, this.supplying, this.renewing, this.ordering).forEach(BackgroundTask::wake);
 		}
 	}
 
@@ -230,6 +232,15 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		}
 	}
 
+	private void renewOrders() {
+		if (isActive(this.ordering, INTERVAL)) {
+			this.store.orders()
+				.all()
+				.filter((order) -> this.parts.host().isServing() && this.parts.sites().isOrdering())
+				.forEach(this.parts.orders()::renewIfDue);
+		}
+	}
+
 	/**
 	 * Whether this node works as an ingress host. On such a host, it plans the next run
 	 * of a task.
@@ -260,13 +271,14 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		// an interrupt would close the file of the store
 		this.publishing.closeWithoutInterrupt();
 		this.renewing.closeWithoutInterrupt();
+		this.ordering.closeWithoutInterrupt();
 		List.of(this.reading, this.supplying, this.routing, this.opening, this.logging, this.disconnecting)
 			.forEach(BackgroundTask::close);
 	}
 
 	/** What the tasks run. */
 	record Parts(LocalReplicas local, Sites sites, IngressHost host, ProxySupply supply, Renewals renewals,
-			AccessLog log, LogCollector collector, IngressProperties properties) {
+			DnsOrders orders, AccessLog log, LogCollector collector, IngressProperties properties) {
 	}
 
 }

@@ -19,20 +19,13 @@ import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.base.outgoing.OutgoingException;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
 import com.deblox.dockermod.core.holds.Holds;
-import com.deblox.dockermod.core.provisioning.PullResponse;
-import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.recreation.StartupCheck;
-import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.ingress.requests.LogCollector;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +61,6 @@ final class ProxyContainer {
 
 	private static final Duration TIME = Duration.ofSeconds(20);
 
-	private static final Duration PULL_TIME = Duration.ofMinutes(10);
-
 	private static final Duration POLL = Duration.ofMillis(100);
 
 	private static final int OWNER_ONLY = 0b110_000_000;
@@ -78,9 +69,7 @@ final class ProxyContainer {
 
 	private final EngineClient daemon;
 
-	private final Cluster cluster;
-
-	private final RegistryLogins logins;
+	private final ImagePulls images;
 
 	private final String image;
 
@@ -93,13 +82,11 @@ final class ProxyContainer {
 
 	private @Nullable IngressException refusal;
 
-	ProxyContainer(DockerEngine daemon, Cluster cluster, RegistryLogins logins, IngressProperties properties,
-			Holds holds) {
+	ProxyContainer(DockerEngine daemon, ImagePulls images, IngressProperties properties, Holds holds) {
 		this.holds = holds;
 		this.hasAccessLog = properties.accessLog();
 		this.daemon = EngineClient.ofNode(daemon, TIME);
-		this.cluster = cluster;
-		this.logins = logins;
+		this.images = images;
 		this.image = properties.image();
 	}
 
@@ -109,19 +96,7 @@ final class ProxyContainer {
 
 	/** Pulls the image if this host lacks it. Any thread may call it. */
 	void ensureImage() {
-		if (hasImage()) {
-			return;
-		}
-		ImageReference reference = ImageReference.parse(this.image);
-		EngineRequest pull = EngineRequest.of("POST",
-				DockerPath.of("images", "create").with("fromImage", reference.name()).with("tag", reference.tag()),
-				RequestContext.ofNode(), Deadline.in(PULL_TIME));
-		NodeResponse failure = PullResponse
-			.failureOf(this.cluster.executeOn(List.of(this.cluster.self()), this.logins.addTo(pull)).getFirst());
-		if (failure != null) {
-			throw new IngressException("it cannot pull " + this.image + " (" + failure.errorMessage() + ")",
-					"load the image with 'docker load', or set dockermod.ingress.image");
-		}
+		this.images.ensure(this.image, "dockermod.ingress.image");
 	}
 
 	State state(TrustedProxies trusted) {

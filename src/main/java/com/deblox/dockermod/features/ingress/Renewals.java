@@ -81,7 +81,8 @@ final class Renewals {
 		Attempt attempt = this.store.attempt(domain);
 		SiteCertificate present = this.store.certificate(domain);
 		Account account = this.store.account();
-		if (present != null && present.source().equals(SiteCertificate.OWN) && present.hasEnded(now.plus(HANDOVER))) {
+		if (present != null && present.source().equals(SiteCertificate.OWN) && present.hasEnded(now.plus(HANDOVER))
+				&& (this.store.orders().of(present) == null || present.isNearEnd(now))) {
 			present = this.store.issued(domain);
 		}
 		if (present != null && present.source().equals(SiteCertificate.OWN) && !wantsSuccessor(attempt)) {
@@ -120,12 +121,7 @@ final class Renewals {
 			next = before.next(before.orders() + 1, now.plus(pause).getEpochSecond(), before.problem());
 			this.store.putAttempt(domain, next);
 			SiteCertificate ordered = this.issuer.order(domain, account);
-			if (ordered.isDue(this.clock.instant())) {
-				// it would be ordered again without a pause
-				throw new IngressException(
-						"the CA has sent a certificate that ends at " + Instant.ofEpochSecond(ordered.end()),
-						"check the clock of " + this.self);
-			}
+			ordered.checkFresh(this.clock.instant(), this.self);
 			this.store.putIssued(domain, ordered);
 			logger.info("{} has a new certificate, which is valid until {}", domain,
 					Instant.ofEpochSecond(ordered.end()));

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.outgoing.PemBlocks;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -194,7 +195,19 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 	}
 
 	boolean covers(String domain) {
-		return this.names.contains(domain) || this.names.contains(SiteAddress.wildcardOver(domain));
+		return covers(this.names, domain);
+	}
+
+	static boolean covers(List<String> names, String domain) {
+		return names.contains(domain) || names.contains(SiteAddress.wildcardOver(domain));
+	}
+
+	/** Refuses a new certificate that would be ordered again without a pause. */
+	void checkFresh(Instant now, NodeName self) {
+		if (isDue(now)) {
+			throw new IngressException("the CA has sent a certificate that ends at " + Instant.ofEpochSecond(this.end),
+					"check the clock of " + self);
+		}
 	}
 
 	boolean hasEnded(Instant now) {

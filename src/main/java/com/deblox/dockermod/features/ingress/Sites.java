@@ -263,7 +263,7 @@ public final class Sites {
 				problems.add(problem);
 			}
 		}
-		return problems.stream().distinct().toList();
+		return Stream.concat(problems.stream(), this.store.orders().problems()).distinct().toList();
 	}
 
 	private static IngressProblem withoutRequests(Replica replica, IngressException obstacle) {
@@ -295,7 +295,7 @@ public final class Sites {
 		}
 		return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), certificate.warningTime(),
 				"its certificate is valid only until " + Instant.ofEpochSecond(certificate.end()),
-				certificate.source().equals(SiteCertificate.OWN)
+				(certificate.source().equals(SiteCertificate.OWN) && this.store.orders().of(certificate) == null)
 						? "add a newer one with 'dockermod certificates add', and remove this one if 'dockermod ingress' still lists it"
 						: "check with 'dockermod ingress' that a host is serving, which then renews it");
 	}

@@ -12,6 +12,10 @@
  * at the daemon, and before Docker 28 a container inherits the MAC address with the IP
  * address. A second address would miss an application that listens at its host name.
  * <p>
+ * Only an administrator's order starts a DNS challenge. lego runs it in a short-lived
+ * helper, because it knows the providers and has an exit status. Its certificate is
+ * stored as an added one, so nothing that serves certificates knows of the order.
+ * <p>
  * The answer to an HTTP challenge follows from its token and the account's key, so each
  * ingress host can give it without knowing of the order. Without an ingress host, no task
  * of this package has a timer, and none calls the daemon.

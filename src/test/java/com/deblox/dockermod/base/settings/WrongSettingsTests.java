@@ -23,13 +23,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -115,6 +116,7 @@ class WrongSettingsTests {
 			dockermod.tls.only | some | is some: use true or false
 			dockermod.backups.stop-time | 0s | is out of range: use a time from 1m to 3650d, such as 26h
 			dockermod.ingress.image | a b | is 'a b': use the name of an image, as in traefik:v3.7
+			dockermod.ingress.lego-image | a b | is 'a b': use the name of an image, as in goacme/lego:v4.35.2
 			dockermod.ingress.acme-directory | http://ca.invalid | is http://ca.invalid: use an address that starts with https://
 			dockermod.ingress.check-dns | some | is some: use true or false
 			dockermod.ingress.access-log | some | is some: use true or false

@@ -59,7 +59,8 @@ class AdministratorLeavesLabTests extends AbstractIngressLabTests {
 		assertThat(contentOf(Path.of("docs/security.md").toFile())).containsSubsequence(
 				"### When an administrator leaves", "Revoke their tokens", "--password-file",
 				"Replace the cluster's token", "Replace the cluster's secret", "the secrets of projects", "middlewares",
-				"the metrics token", "dockermod certificates replace-keys", "dockermod backups run");
+				"the metrics token", "dockermod certificates order", "dockermod certificates replace-keys",
+				"dockermod backups run");
 	}
 
 	@Test

@@ -256,9 +256,10 @@ class SitesTests extends ServedApi {
 		SiteCertificate next = IngressBeans.certificate(SiteCertificate.OWN, "example.test", this.clock.instant());
 		this.store.putOwn("example.test", new SiteCertificate(SiteCertificate.OWN,
 				List.of("example.test", SHOP, "unused.test"), next.begin(), next.end(), next.chain(), next.key()));
-		assertThat(this.store.droppedBy(next, this.sites.domains())).containsExactly(SHOP);
+		assertThatThrownBy(() -> this.store.checkReplacement(next.names(), this.sites.domains()))
+			.hasMessageContaining("does not cover " + SHOP + ":");
 		this.store.putOwn(SHOP, IngressBeans.certificate(SiteCertificate.OWN, SHOP, this.clock.instant()));
-		assertThat(this.store.droppedBy(next, this.sites.domains())).isEmpty();
+		this.store.checkReplacement(next.names(), this.sites.domains());
 	}
 
 	@Test
