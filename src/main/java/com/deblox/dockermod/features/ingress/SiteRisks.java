@@ -170,6 +170,15 @@ record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 				.warn(route.site() + " has downtime until " + name
 						+ " is ready, because no other route answers for a protected path.");
 		}
+		List<String> served = running(plan).flatMap((row) -> SitePlans.addressesIn(row.labels()).stream())
+			.map(SiteAddress::domain)
+			.toList();
+		if (!served.contains(route.site().domain())
+				&& served.contains(SiteAddress.wildcardOver(route.site().domain()))) {
+			plan.findings()
+				.warn(route.site() + " can have downtime until " + name
+						+ " is ready, because a wildcard does not answer for an exact name.");
+		}
 		former.stream()
 			.filter((row) -> !row.label(Labels.SERVICE).equals(name) && !isPlainRename(plan, row, name))
 			.forEach((row) -> plan.findings()

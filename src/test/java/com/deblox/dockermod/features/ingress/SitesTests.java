@@ -8,12 +8,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.discovery.HazelcastSettings;
+import com.deblox.dockermod.cluster.discovery.OldestRelease;
 import com.deblox.dockermod.cluster.membership.TestClock;
+import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.frontends.api.ServedApi;
@@ -126,6 +130,19 @@ class SitesTests extends ServedApi {
 		assertThat(problems() + obstacles("", "saas", WILDCARD)).isEmpty();
 		assertThat(ordersAfter(Duration.ofDays(100))).isZero();
 		assertThat(obstacles("", "saas", WILDCARD)).contains(command);
+	}
+
+	@Test
+	@Slow
+	void wildcardIsRefusedBesideAnOlderNode() {
+		try (TestNode own = TestNode.start("own", null);
+				TestNode _ = TestNode.start("old", own, (config) -> config.getMemberAttributeConfig()
+					.setAttribute(HazelcastSettings.CAPABILITIES, String.join(",", OldestRelease.CAPABILITIES)))) {
+			this.sites = new Sites(this.store, own.nodes, IndexFixtures.index(IndexFixtures.containers("own")),
+					this.clock);
+			assertThat(obstacles("", "apps", "*.apps.internal")).contains("knows no wildcards: upgrade old");
+			assertThat(obstacles("", "apps", "a.apps.internal")).isEmpty();
+		}
 	}
 
 	private String obstacles(String owner, String project, String domain) {
