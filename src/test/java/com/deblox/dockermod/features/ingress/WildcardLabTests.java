@@ -70,6 +70,12 @@ class WildcardLabTests extends AbstractIngressLabTests {
 		assertSecret(began);
 
 		String tenant = "ada." + this.shop;
+		// after this renewal, node2 does not die in the middle of the next one
+		BigInteger initial = serial(node3, tenant);
+		assertThat(visitor.failuresDuring(tenant, List.of(node2, node3), () -> {
+			run("certificates", "renew", this.wildcard);
+			await(60).until(() -> !serial(node2, tenant).equals(initial) && !serial(node3, tenant).equals(initial));
+		})).isEmpty();
 		BigInteger first = serial(node3, tenant);
 		breaks("kill-host", "node2");
 		await(90).until(() -> node1.stateOf("node2").equals("lost"));
