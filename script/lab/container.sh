@@ -24,6 +24,10 @@ container_verb() {
       say "The $LAB lab is down, and all its files are removed. 'docker rmi $CONTAINER_IMAGE' also removes its image."
       ;;
     *:running) in_container script/cluster "$@" ;;
+    demo:*)
+      "$CLONE/script/cluster" up
+      in_container script/cluster "$@"
+      ;;
     *) die "The $LAB lab is not up: run script/cluster up." ;;
   esac
 }

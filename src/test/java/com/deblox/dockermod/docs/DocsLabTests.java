@@ -42,10 +42,10 @@ class DocsLabTests extends LabTests {
 
 	/**
 	 * The commands that {@code script/test} runs before and after these tests, and that
-	 * script itself. The measurements run separately.
+	 * script itself. The measurements and the demo run separately.
 	 */
 	private static final Set<String> DONE_BESIDES = Set.of("./mvnw", "script/test", "script/bench",
-			"export DOCKERMOD_LAB", "script/cluster down", "script/site", "script/package");
+			"export DOCKERMOD_LAB", "script/cluster down", "script/cluster demo", "script/site", "script/package");
 
 	private static final Set<String> loaded = new HashSet<>();
 
