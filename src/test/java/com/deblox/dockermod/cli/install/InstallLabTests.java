@@ -34,6 +34,42 @@ class InstallLabTests {
 			done >~/requests 2>&1) &
 			""";
 
+	private static final String SITE = """
+			mkdir ~/hello && cd ~/hello
+			cat >compose.yaml <<'END'
+			services: {web: {image: nginx, restart: unless-stopped, scale: 3, labels: {dockermod.domain: hello.example.com}}}
+			networks: {default: {labels: {dockermod.placement: spread}}}
+			END
+			dockermod --context production deploy
+			curl --retry 8 --retry-all-errors https://hello.example.com
+			""";
+
+	/** The lab's CA has the first address of the servers' subnet. */
+	private static final String LAB_CA = """
+			address=$(getent hosts host-a | cut -d' ' -f1)
+			ca=${address%.*}.1
+			""";
+
+	private static final String REMOVAL_AND_RETURN = """
+			says 'stops working*Spread networks*Domains*nightly.env*Scheduled jobs*install the package again' \
+			  ssh root@host-b apt-get remove --yes dockermod
+			cat ~/dockermod/target/dockermod_*.deb | ssh root@host-b 'cat >/tmp/again.deb && apt-get install --yes /tmp/again.deb'
+			end=$((SECONDS + 120))
+			until ssh root@host-b 'docker exec $(docker ps -qf name=shop-web | head -1) nslookup -type=a db' &&
+			  [[ $(dockermod --context production nodes --format '{{.State}}' | xargs) == 'up up' ]]; do
+			  ((SECONDS < end))
+			  sleep 1
+			done
+			""";
+
+	/** The job's container logs in with the exported secret. */
+	private static final String SHOP_WORKS = """
+			curl --retry 30 --retry-delay 2 --retry-all-errors --connect-to ::host-a: https://shop.example.com
+			says 4711 ssh root@host-a 'cd /srv/compose/shop && timeout 60 bash' <<'END'
+			until docker compose run --rm analyze psql -h db -U postgres -c 'TABLE kept'; do sleep 1; done
+			END
+			""";
+
 	private final Lab lab = Lab.running();
 
 	@AfterEach
@@ -44,7 +80,10 @@ class InstallLabTests {
 	@Test
 	void userInstallsThreeServersAddsOneAndUpgradesWithoutLosingARequest() throws Exception {
 		this.lab.run("servers", "4");
-		follow("install.md",
+		Page install = Page.read(Path.of("docs/install.md"));
+		List<Page.Fence> fences = new ArrayList<>(install.commands("servers"));
+		fences.add(1, fence(fences.getFirst().line() + 1, SITE));
+		follow(install, fences,
 				"""
 						ssh root@host-b iptables -A INPUT -p udp --dport 5702 -j DROP
 						says 'host-b cannot be reached*:5702/udp*Nothing was changed' dockermod cluster install root@host-a root@host-b
@@ -106,7 +145,7 @@ class InstallLabTests {
 	}
 
 	@Test
-	void userFollowsTutorialReadmeAndRecipeForPreviews() throws Exception {
+	void userFollowsTutorialAndRecipeForPreviews() throws Exception {
 		this.lab.run("servers", "2");
 		Page page = Page.read(Path.of("docs/tutorial.md"));
 		List<Page.Fence> fences = page.commands("servers");
@@ -118,7 +157,6 @@ class InstallLabTests {
 		List<Page.Fence> after = new ArrayList<>(fences.subList(loss, fences.size()));
 		after.addFirst(fence(1, "source ~/shell"));
 		run(page, after);
-		deployProjectOfReadme();
 		previewPullRequest();
 	}
 
@@ -133,17 +171,44 @@ class InstallLabTests {
 				""");
 		Page.Fence gone = fence(purge.line() + 1, """
 				left=$(docker ps -a && docker volume ls && docker network ls)
-				[[ $left == *shop_data* && $left != *pr-42* ]]
+				[[ $left == *reader_data* && $left != *pr-42* ]]
 				""");
 		run(page, List.of(before, deploy, served, purge, gone));
+	}
+
+	@Test
+	void userDeploysProjectOfReadmeAndLeavesWithItsDataAndItsSecret() throws Exception {
+		this.lab.run("servers", "2");
+		deployProjectOfReadme();
+		Page page = Page.read(Path.of("docs/leave.md"));
+		run(page, List.of(fence(1, FUNCTIONS + REMOVAL_AND_RETURN)));
+		List<Page.Fence> fences = new ArrayList<>(page.commands("servers"));
+		fences.add(1, fence(fences.getFirst().line() + 1, LAB_CA + """
+				flags="--global.checknewversion=false --certificatesresolvers.le.acme.caserver=https://$ca:14000/dir"
+				sed -i -e "s|acme.json|& $flags --certificatesresolvers.le.acme.cacertificates=/ca.pem|" \
+				  -e 's|"certificates:/acme"|&, /srv/pebble.pem:/ca.pem|' compose.override.yaml
+				"""));
+		fences.addFirst(fence(1, FUNCTIONS + "cd ~/shop"));
+		fences.add(fence(page.lines().size(), SHOP_WORKS + """
+				for host in host-a host-b; do ssh root@$host 'apt-get purge --yes dockermod && sync'; done
+				"""));
+		run(page, fences);
+		this.lab.run("reboot-debian", "debian1");
+		run(page, List.of(fence(1, FUNCTIONS + SHOP_WORKS)));
 	}
 
 	private static void deployProjectOfReadme() throws Exception {
 		Page page = Page.read(Path.of("README.md"));
 		Page.Fence file = page.fences().stream().filter((it) -> it.language().equals("yaml")).findFirst().orElseThrow();
 		String text = String.join("\n", file.text());
-		follow(page, "mkdir ~/shop && cd ~/shop\ncat >compose.yaml <<'END'\n" + text + "\nEND", """
-				curl --insecure --connect-to ::host-a: https://shop.example.com
+		follow(page, LAB_CA + """
+				curl --data '{"host": "shop.example.com", "addresses": ["'$address'"]}' http://$ca:8055/add-a
+				dockermod cluster install --name production --ingress root@host-a root@host-b
+				mkdir ~/shop && cd ~/shop
+				cat >compose.yaml <<'END'
+				""" + text + "\nEND", """
+				curl --retry 8 --retry-all-errors --connect-to ::host-a: https://shop.example.com
+				docker --context production exec shop-db-1 psql -U postgres -c 'CREATE TABLE kept AS SELECT 4711'
 				dockermod --context production run analyze
 				dockermod --context production backups create -o ~/shop.tar
 				""");
@@ -236,7 +301,11 @@ class InstallLabTests {
 	}
 
 	private static void follow(Page page, String before, String after) throws Exception {
-		List<Page.Fence> fences = new ArrayList<>(page.commands("servers"));
+		follow(page, page.commands("servers"), before, after);
+	}
+
+	private static void follow(Page page, List<Page.Fence> commands, String before, String after) throws Exception {
+		List<Page.Fence> fences = new ArrayList<>(commands);
 		fences.addFirst(fence(1, FUNCTIONS + before));
 		fences.add(fence(page.lines().size(), after));
 		run(page, fences);
