@@ -109,6 +109,7 @@
 #    program: /usr/libexec/docker/cli-plugins/docker-compose
 #    max-files: 20000              # the mounted files of one deploy; a user's can have a tenth
 #    max-size: 500MB
+#    build-cache: 10GB             # what a deploy leaves on the host that has built
 #  restart:                        # for containers with the policy on-node-failure, see docs/failover.md
 #    witnesses: [node1, node2, node3]
 #    lease: 20s                    # longer than a start of the node

@@ -52,12 +52,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.JsonNodeFactory;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.context.ConfigurableApplicationContext;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -175,8 +176,8 @@ class PersonalAccessTests {
 			user.program("docker", "cp \"$DOCKER_CERT_PATH\"/*.pem \"$COPY\"; env; cat \"$DOCKER_CONFIG/config.json\"");
 			ByteArrayOutputStream out = new ByteArrayOutputStream();
 			DockerModCommand command = new DockerModCommand(user.environment(out));
-			new ProjectBuild(command).run(new LocalProject(new LocalCompose(command.environment(), machine), List.of(),
-					machine, List.of(), List.of(), List.of(), false, Set.of(), CliJson.read("{}")));
+			new ProjectBuild(command, null, "").run(new LocalProject(new LocalCompose(command.environment(), machine),
+					List.of(), machine, List.of(), List.of(), List.of(), false, Set.of(), CliJson.read("{}")));
 			command.node().close();
 			assertThat(out.toString(StandardCharsets.UTF_8)).contains("DOCKER_HOST=" + tls.replace("https", "tcp"))
 				.doesNotContain("Bearer", "DOCKER_BUILDKIT");

@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.connection;
 
 import java.io.IOException;
 
+import com.deblox.dockermod.base.docker.Dialer;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -75,6 +76,11 @@ public class Invocation {
 			this.owesNotice = false;
 		}
 		return client;
+	}
+
+	/** Opens further connections to the chosen node. */
+	public Dialer dialer() {
+		return node().dialer;
 	}
 
 	private NodeClient connect() {

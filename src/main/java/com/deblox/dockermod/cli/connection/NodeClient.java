@@ -59,7 +59,7 @@ public final class NodeClient implements AutoCloseable {
 
 	private final NodeAddress address;
 
-	private final Dialer dialer;
+	final Dialer dialer;
 
 	private final @Nullable String token;
 

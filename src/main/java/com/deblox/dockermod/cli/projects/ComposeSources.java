@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -30,6 +31,7 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
+import tools.jackson.databind.JsonNode;
 
 import static com.deblox.dockermod.cli.projects.YamlNodes.entries;
 import static com.deblox.dockermod.cli.projects.YamlNodes.get;
@@ -57,6 +59,9 @@ final class ComposeSources {
 
 	private final Set<String> variables = new TreeSet<>();
 
+	/** The variables that hold secrets. */
+	private final Set<String> secrets = new TreeSet<>();
+
 	private final Set<String> services = new TreeSet<>();
 
 	private final Set<List<Object>> visited = new HashSet<>();
@@ -80,6 +85,7 @@ final class ComposeSources {
 	/** Returns the values that the files use, and that a node cannot find in them. */
 	Map<String, String> variables() {
 		Set<String> names = new TreeSet<>(this.variables);
+		names.addAll(this.secrets);
 		names.removeIf((name) -> name.equals("COMPOSE_PROJECT_NAME") || name.equals("PWD"));
 		if (!this.project.envFiles().stream().allMatch(this.project::contains) && !names.isEmpty()) {
 			// an env file from elsewhere has no place in the project, but its values do
@@ -90,15 +96,40 @@ final class ComposeSources {
 		return values;
 	}
 
+	/** Whether a variable only holds secrets that no container gets, as for a build. */
+	boolean isOnlyForBuilds(String variable) {
+		return this.secrets.contains(variable) && !this.variables.contains(variable) && !isUsedAt("/secrets", variable);
+	}
+
+	private boolean isUsedAt(String setting, String variable) {
+		JsonNode model = this.project.model();
+		return ComposeService.allOf(model)
+			.flatMap((service) -> service.json().at(setting).valueStream())
+			.map((use) -> model.path("secrets").path(use.path("source").asString("")).path("environment"))
+			.anyMatch((name) -> name.asString("").equals(variable));
+	}
+
+	/** Returns the variables that hold the secrets of this model's builds. */
+	Stream<String> buildSecrets() {
+		return this.secrets.stream().filter((name) -> !name.isEmpty() && isUsedAt("/build/secrets", name));
+	}
+
+	/** Whether a service has a variable, as from an env file. */
+	boolean isInEnvironment(String variable) {
+		return ComposeService.allOf(this.project.model())
+			.anyMatch((service) -> service.json().path("environment").has(variable));
+	}
+
 	private void readProject(Path file, Scope scope) {
 		for (Node document : documents(file)) {
 			items(get(document, "include")).forEach((include) -> readInclude(include, scope));
 			this.services.addAll(entries(get(document, "services")).keySet());
 			entries(get(document, "services")).forEach((name, service) -> readService(service, document, scope,
 					this.project.model().path("services").has(name)));
-			Stream.of("configs", "secrets")
-				.flatMap((section) -> entries(get(document, section)).values().stream())
+			entries(get(document, "configs")).values()
 				.forEach((entry) -> this.variables.add(text(get(entry, "environment"))));
+			entries(get(document, "secrets")).values()
+				.forEach((entry) -> this.secrets.add(text(get(entry, "environment"))));
 		}
 	}
 

@@ -3,13 +3,11 @@ package com.deblox.dockermod.cli.projects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -18,7 +16,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.IntendedCluster;
-import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
@@ -68,11 +65,15 @@ public final class DeployCommand implements Callable<Integer> {
 	private @Nullable String node;
 
 	@Option(names = "--pull", paramLabel = "WHEN",
-			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for an unchanged service that keeps data)")
+			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for an unchanged service that keeps data, or an image that the cluster has built)")
 	private @Nullable Pull pull;
 
 	@Option(names = "--no-build", description = "Do not build the services that have 'build'")
 	private boolean noBuild;
+
+	@Option(names = "--build-on", paramLabel = "NODE",
+			description = "The host that builds, for administrators (default: 'build-on' under 'x-dockermod', else the project's home)")
+	private @Nullable String builder;
 
 	@Option(names = "--force-recreate", description = "Also replace the containers that have not changed")
 	private boolean recreate;
@@ -120,7 +121,10 @@ public final class DeployCommand implements Callable<Integer> {
 		if (this.pull == null) {
 			request.withObjectProperty("options").put("sparesData", true);
 		}
-		findCommit(project.directory())
+		if (this.pull == Pull.ALWAYS) {
+			request.withObjectProperty("options").put("pullsLocal", true);
+		}
+		new Checkout(this.parent.environment(), project.directory()).findCommit()
 			.ifPresent((commit) -> request.withObjectProperty("options").put("commit", commit));
 		request.put("pull", Objects.requireNonNullElse(this.pull, Pull.ALWAYS).toString())
 			.put("recreate", this.recreate)
@@ -189,7 +193,7 @@ public final class DeployCommand implements Callable<Integer> {
 		snapshots.addTo(options, false);
 		JsonNode preview = preview(run, request, files, snapshots.problems());
 		String home = text(preview, "dockerInstance");
-		checkBuilt(project, built, preview);
+		DeployBuild build = DeployBuild.plan(this.parent, project, built, preview, this.builder);
 		checkScheduled(project, preview);
 		LinePrinter out = this.parent.out();
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
@@ -200,13 +204,18 @@ public final class DeployCommand implements Callable<Integer> {
 		if (preview.has("folder")) {
 			out.print("Folder: " + text(preview, "folder") + " on " + home);
 		}
+		files.removeBuildSecrets(request.withObjectProperty("files"), preview.path("onHost").asBoolean(true),
+				this.parent.err());
 		files.print(out, isSameFolder);
 		snapshots.print(out, isSameFolder);
 		if (!request.path("logins").isEmpty()) {
 			out.printNow("Logins: " + String.join(", ", request.path("logins").propertyNames()));
 		}
-		if (!built.isEmpty()) {
-			out.printNow("Builds: " + String.join(", ", built));
+		build.print();
+		if (new Checkout(this.parent.environment(), project.directory()).isBehind(text(preview, "commit"))) {
+			this.parent.err()
+				.printNow("Warning: The project runs the commit " + text(preview, "commit")
+						+ ", and this deploy replaces it with an older one. 'dockermod rollback' undoes that.");
 		}
 		if (this.dryRun) {
 			run.printPlan(preview);
@@ -214,11 +223,10 @@ public final class DeployCommand implements Callable<Integer> {
 			run.printWarnings(preview);
 			return ExitStatus.SUCCESS;
 		}
-		if (!built.isEmpty()) {
-			new ProjectBuild(this.parent).runAll(project, built);
-		}
-		snapshots.send(options, isSameFolder, out);
-		run.follow("deploy", home, request);
+		build.run(options, () -> {
+			snapshots.send(options, isSameFolder, out);
+			run.follow("deploy", home, request);
+		});
 		out.printNow("The project " + project.name() + " is deployed on " + home + ".");
 		return ExitStatus.SUCCESS;
 	}
@@ -286,46 +294,6 @@ public final class DeployCommand implements Callable<Integer> {
 								+ ": upgrade it first");
 			}
 		});
-	}
-
-	/** A variable that only the host has can give a built image another name there. */
-	private static void checkBuilt(LocalProject project, List<String> built, JsonNode preview) {
-		for (JsonNode step : preview.path("services")) {
-			String service = text(step, "service");
-			String own = project.model().path("services").path(service).path("image").asString("");
-			if (built.contains(service) && project.model().path("services").has(service)
-					&& !own.equals(text(step, "image"))) {
-				throw new CommandException(ExitStatus.FAILED,
-						"The service " + service + " would be built as '" + own + "', and run '" + text(step, "image")
-								+ "', because of settings that only " + text(preview, "dockerInstance")
-								+ " has: give this command the same variables");
-			}
-		}
-	}
-
-	/** Marks the commit as {@code git describe} does, but also for an untracked file. */
-	private Optional<String> findCommit(Path folder) {
-		return git(folder, "rev-parse", "--short=12", "HEAD").map((commit) -> commit
-				+ git(folder, "status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty")
-					.orElse("-unchecked"));
-	}
-
-	private Optional<String> git(Path folder, String... words) {
-		Path git = this.parent.environment().program("git");
-		if (git == null) {
-			return Optional.empty();
-		}
-		ProcessBuilder command = new ProcessBuilder(git.toString(), "--no-optional-locks", "-C", folder.toString());
-		command.command().addAll(List.of(words));
-		try {
-			return Optional.of(ProgramRun.of(command, "", Duration.ofSeconds(5)))
-				.filter(ProgramRun::succeeded)
-				.map((run) -> run.text().strip());
-		}
-		catch (IOException ex) {
-			// the commit only describes the deploy
-			return Optional.empty();
-		}
 	}
 
 	/** The values of {@code --pull}. */

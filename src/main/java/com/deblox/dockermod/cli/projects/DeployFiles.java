@@ -79,6 +79,8 @@ final class DeployFiles {
 
 	private final Map<String, String> variables = new TreeMap<>();
 
+	private final BuildSecrets secrets = new BuildSecrets();
+
 	private final Map<String, String> inodes = new TreeMap<>();
 
 	/** A line for each path that a service of another profile will lack. */
@@ -101,7 +103,7 @@ final class DeployFiles {
 		mounts.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
-			.forEach((mount) -> this.writable.add(real(mount.getKey())));
+			.forEach((mount) -> this.writable.add(LocalTree.real(mount.getKey())));
 		// Docker creates a missing path as a folder on the host
 		mounts.keySet()
 			.stream()
@@ -114,7 +116,7 @@ final class DeployFiles {
 	}
 
 	private void addSources(ComposeSources sources) {
-		this.variables.putAll(sources.variables());
+		this.variables.putAll(this.secrets.add(sources));
 		this.variables.keySet().removeAll(this.project.ofHost());
 		sources.files()
 			.forEach((file, isRelative) -> addSource(file,
@@ -133,7 +135,7 @@ final class DeployFiles {
 				.entrySet()
 				.stream()
 				.filter(Map.Entry::getValue)
-				.forEach((mount) -> written.add(real(mount.getKey()))));
+				.forEach((mount) -> written.add(LocalTree.real(mount.getKey()))));
 
 		tasks.each().forEach((name, task) -> {
 			Set<String> before = Set.copyOf(this.texts.keySet());
@@ -146,7 +148,7 @@ final class DeployFiles {
 			}
 			for (Path path : ProjectMounts.inFolder(task).keySet()) {
 				boolean isData = written.stream()
-					.anyMatch((data) -> real(path).startsWith(data) || data.startsWith(real(path)));
+					.anyMatch((data) -> LocalTree.real(path).startsWith(data) || data.startsWith(LocalTree.real(path)));
 				boolean isSent = this.trees.contains(path) || this.modes.has(this.project.nameOf(path));
 				if (!isSent && Files.exists(path) && hasFiles(path)
 						&& (isData ? !Files.isDirectory(path) : !addTexts(path))) {
@@ -167,8 +169,8 @@ final class DeployFiles {
 				this.outside.put(name, read(file));
 			}
 			else {
-				throw new Unsendable(
-						"it is outside the project directory " + this.project.directory() + ": move it there");
+				throw new Unsendable("it is outside the project directory " + this.project.directory()
+						+ ": move it there, or deploy a compose.yaml at the top of the repository that names your files under 'include'");
 			}
 		}
 		catch (IOException ex) {
@@ -180,7 +182,7 @@ final class DeployFiles {
 	private void addMount(Path path) {
 		// follow links, so that none leads into a folder of data
 		if (Files.isDirectory(path)
-				&& (this.writable.stream().anyMatch(real(path)::startsWith) || isFilledByProfile(path))) {
+				&& (this.writable.stream().anyMatch(LocalTree.real(path)::startsWith) || isFilledByProfile(path))) {
 			this.dataFolders.add(path);
 			return;
 		}
@@ -265,11 +267,11 @@ final class DeployFiles {
 	}
 
 	LocalTree list(Path path, long most) {
-		return new LocalTree(real(path), this.writable::contains, most);
+		return new LocalTree(LocalTree.real(path), this.writable::contains, most);
 	}
 
 	boolean isWritable(Path path) {
-		return this.writable.contains(real(path));
+		return this.writable.contains(LocalTree.real(path));
 	}
 
 	/** Adds {@code files}, {@code options} and {@code folder} to a request. */
@@ -291,6 +293,7 @@ final class DeployFiles {
 		}
 		this.project.profiles().forEach(options.putArray("profiles")::add);
 		this.variables.forEach(options.putObject("variables")::put);
+		this.secrets.addEmptyTo(options.withObjectProperty("variables"), this.project.ofHost());
 		options.set("modes", this.modes);
 		addModesInTrees();
 		this.inodes.forEach((name, inode) -> options.withObjectProperty("inodes").put(name, inode));
@@ -308,6 +311,14 @@ final class DeployFiles {
 			.forEach((name, setting) -> options.withObjectProperty("model")
 				.put(name, ModelDigest.of(setting, this.project.directory().toString())));
 		request.put("folder", this.project.directory().toString());
+	}
+
+	/** {@code onHost} tells whether a folder of the host has the files, too. */
+	void removeBuildSecrets(ObjectNode files, boolean onHost, LinePrinter err) {
+		this.project.envFiles()
+			.stream()
+			.map(this.project::nameOf)
+			.forEach((name) -> this.secrets.removeFrom(files, name, !onHost && !this.modes.has(name), err::printNow));
 	}
 
 	/** A text takes the place of a snapshot's file, so it needs the mode of that. */
@@ -382,15 +393,6 @@ final class DeployFiles {
 	private static Unsendable tooLarge() {
 		return new Unsendable("compose can read " + MOST_FILES + " files with " + MOST_BYTES
 				+ " bytes for a deploy: split the project");
-	}
-
-	private static Path real(Path path) {
-		try {
-			return path.toRealPath();
-		}
-		catch (IOException ex) {
-			return path;
-		}
 	}
 
 }

@@ -46,11 +46,23 @@ final class DockerConnection {
 
 	/** Sets the variables of a docker command, which are valid while the work runs. */
 	static <T> T use(Invocation command, ProcessBuilder docker, Work<T> work) throws IOException {
+		return use(command, docker, null, work);
+	}
+
+	/** {@code host} is the node on which the docker command builds. */
+	static <T> T use(Invocation command, ProcessBuilder docker, @Nullable String host, Work<T> work)
+			throws IOException {
 		Path folder = Files.createTempDirectory("dockermod-build");
 		// Ctrl-C skips the finally block
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> FileSystemUtils.deleteRecursively(folder.toFile())));
 		try {
-			new DockerConnection(command).connect(folder, docker.environment());
+			DockerConnection connection = new DockerConnection(command);
+			if (host != null) {
+				try (BuildRelay _ = connection.relay(folder, docker.environment(), host)) {
+					return work.run();
+				}
+			}
+			connection.connect(folder, docker.environment());
 			return work.run();
 		}
 		finally {
@@ -58,13 +70,36 @@ final class DockerConnection {
 		}
 	}
 
+	private BuildRelay relay(Path folder, Map<String, String> variables, String host) throws IOException {
+		NodeClient node = this.command.node();
+		String token = token();
+		TlsEndpoint endpoint = findTls(token);
+		Path socket = folder.resolve("s");
+		CONNECTION.forEach(variables::remove);
+		variables.put("DOCKER_HOST", "unix://" + socket);
+		writeConfig(folder, null, variables);
+		return (endpoint != null) ? new BuildRelay(socket, endpoint.address(),
+				endpoint.address().tlsDialer(endpoint.trust()), token, host)
+				: new BuildRelay(socket, node.address(), this.command.dialer(), token, host);
+	}
+
+	private @Nullable String token() {
+		return this.command.node().address().isSocket() ? null : this.command.options.token(this.command.environment());
+	}
+
+	/** Only a personal token tells which certificate to trust. */
+	private @Nullable TlsEndpoint findTls(@Nullable String token) {
+		return (token == null || SignedTokens.idIn(token) == null) ? null
+				: TlsEndpoint.find(this.command.node().address(),
+						this.command.options.cacert(this.command.environment()), token, this.command.err()::printNow);
+	}
+
 	private void connect(Path folder, Map<String, String> variables) throws IOException {
 		CliEnvironment environment = this.command.environment();
 		NodeAddress address = this.command.node().address();
-		String token = address.isSocket() ? null : this.command.options.token(environment);
+		String token = token();
 		Path cacert = this.command.options.cacert(environment);
-		TlsEndpoint endpoint = (token == null || SignedTokens.idIn(token) == null) ? null
-				: TlsEndpoint.find(address, cacert, token, this.command.err()::printNow);
+		TlsEndpoint endpoint = findTls(token);
 		if (endpoint != null) {
 			address = endpoint.address();
 			writeCertificate(folder, endpoint, token);

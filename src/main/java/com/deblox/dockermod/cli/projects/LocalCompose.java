@@ -127,8 +127,16 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		}
 		throw !isInstalled() ? notInstalled()
 				: new CommandException(ExitStatus.FAILED, "'docker compose config' fails for this project:\n"
-						+ CliJson.printable(SecretPlaceholder.explain(reason)) + (reason.contains("required variable")
-								? "\nSet the variable in your shell, in .env, or with 'dockermod secret set'" : ""));
+						+ CliJson.printable(SecretPlaceholder.explain(reason)) + remedyFor(reason));
+	}
+
+	private static String remedyFor(String error) {
+		if (error.contains("SSHKey")) {
+			return "\nCompose cannot print 'build.ssh' with a path: write 'ssh: [default]', and give the key to an agent, "
+					+ "as in: ssh-agent sh -c 'ssh-add KEY && dockermod deploy'";
+		}
+		return error.contains("required variable")
+				? "\nSet the variable in your shell, in .env, or with 'dockermod secret set'" : "";
 	}
 
 	private boolean isInstalled() {

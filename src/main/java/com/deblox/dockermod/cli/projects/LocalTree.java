@@ -125,6 +125,15 @@ final class LocalTree {
 				: file.toUri().getPath().replaceFirst("(?s).*/([^/]+)/?", "$1");
 	}
 
+	static Path real(Path path) {
+		try {
+			return path.toRealPath();
+		}
+		catch (IOException ex) {
+			return path;
+		}
+	}
+
 	/** Returns an empty string if the file system has no inodes. */
 	static String inodeOf(Path path) {
 		try {

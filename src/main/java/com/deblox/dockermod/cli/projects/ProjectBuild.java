@@ -3,7 +3,10 @@ package com.deblox.dockermod.cli.projects;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -12,24 +15,31 @@ import com.deblox.dockermod.base.formats.ComposeSteps;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code docker compose build} at the node of the command.
+ * Runs {@code docker compose build} in the cluster.
+ *
+ * @param host the node that builds, or {@code null} to leave that to the connected one
+ * @param additions a further compose file, or an empty string
  */
-public record ProjectBuild(Invocation command) {
+public record ProjectBuild(Invocation command, @Nullable String host, String additions) {
 
 	private static final Duration BUILD_TIME = Duration.ofHours(2);
 
 	/**
 	 * Builds some services. The failure of one whose profile is off is only a warning.
+	 * @return those that are built
 	 */
-	void runAll(LocalProject project, List<String> services) {
+	List<String> runAll(LocalProject project, List<String> services) {
+		List<String> built = new ArrayList<>(services);
 		// these come first, because compose may also build what they depend on
 		for (String task : services.stream().filter((name) -> !project.model().path("services").has(name)).toList()) {
 			try {
 				run(project, task);
 			}
 			catch (CommandException ex) {
+				built.remove(task);
 				this.command.err()
 					.printNow("Warning: The build of " + task + " has failed, so 'dockermod run " + task
 							+ "' gets the image of an earlier build, if there is one. Its profile is off, so the deploy goes on.");
@@ -39,13 +49,20 @@ public record ProjectBuild(Invocation command) {
 			// compose skips a scheduled service with a profile, unless it is named
 			run(project, project.hasSchedules() ? project.servicesWithBuild().toArray(String[]::new) : new String[0]);
 		}
+		return built;
 	}
 
 	public void run(LocalProject project, String... services) {
 		try {
-			ProcessBuilder build = project.compose().command(project.flags(), "build").redirectErrorStream(true);
+			List<String> flags = new ArrayList<>(project.flags());
+			if (!this.additions.isEmpty()) {
+				Path file = Files.createTempFile("dockermod-build", ".json");
+				file.toFile().deleteOnExit();
+				flags.add("--file=" + Files.writeString(file, this.additions));
+			}
+			ProcessBuilder build = project.compose().command(flags, "build").redirectErrorStream(true);
 			build.command().addAll(List.of(services));
-			DockerConnection.use(this.command, build, () -> {
+			DockerConnection.use(this.command, build, this.host, () -> {
 				follow(build.start());
 				return true;
 			});
@@ -57,6 +74,8 @@ public record ProjectBuild(Invocation command) {
 	}
 
 	private void follow(Process build) throws IOException {
+		// a signal skips the finally block
+		Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(build)));
 		// the kill also ends the read below
 		var _ = build.onExit().orTimeout(BUILD_TIME.toSeconds(), TimeUnit.SECONDS).whenComplete((_, _) -> kill(build));
 		long start = System.nanoTime();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
@@ -29,6 +31,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,6 +45,8 @@ public final class ModelLoader {
 	private static final Pattern LOG_LINE = Pattern.compile("time=\"[^\"]*\" level=\\w+ msg=\"(.*)\".*");
 
 	private static final Pattern VARIABLE = Pattern.compile("\\w+");
+
+	private static final Pattern UPWARDS = Pattern.compile("(\\.\\./)+[^\\s:,\"'\\]}]*");
 
 	private final ComposeProgram program;
 
@@ -61,6 +66,9 @@ public final class ModelLoader {
 	private final Set<String> warnings = new LinkedHashSet<>();
 
 	private final Map<String, String> unusable = new TreeMap<>();
+
+	/** The paths of the host that the files name by a relative path. */
+	private final Set<String> relative = new TreeSet<>();
 
 	private Map<String, String> files = Map.of();
 
@@ -305,7 +313,37 @@ public final class ModelLoader {
 			lines.addAll(new TextMistakes(this.files, this.layout).causesOf(error));
 			throw BadRequests.badRequest(String.join("\n", lines));
 		}
+		if (output.text().startsWith("{")) {
+			noteRelative(json(output.text()));
+		}
 		return this.workspace.outside(output.text());
+	}
+
+	/** Compose resolves a relative path in the workspace, and leaves an absolute one. */
+	private void noteRelative(JsonNode model) {
+		String folder = this.workspace.inside(this.layout.folder());
+		// a path that leads above the root leaves the workspace
+		Set<String> spelled = this.files.values()
+			.stream()
+			.flatMap((text) -> UPWARDS.matcher(text).results())
+			.map((found) -> UnixPaths.resolve(folder, found.group()))
+			.collect(Collectors.toSet());
+		Stream.of("source", "file", "device")
+			.flatMap((key) -> model.findValues(key).stream())
+			.filter(JsonNode::isString)
+			.map((path) -> UnixPaths.clean(ComposeText.of(path)))
+			.filter((path) -> spelled.contains(path) || UnixPaths.isIn(path, List.of(this.workspace.inside(""))))
+			.map(this.workspace::outside)
+			.filter((path) -> this.options.outside()
+				.keySet()
+				.stream()
+				.noneMatch((redirected) -> UnixPaths.isIn(redirected, List.of(path))))
+			.forEach(this.relative::add);
+	}
+
+	/** Whether a relative path has led compose to this path outside the folder. */
+	public boolean leadsOutside(String path) {
+		return this.relative.contains(path) && !UnixPaths.isIn(path, List.of(this.layout.folder()));
 	}
 
 	private static String withRemedy(String error) {

@@ -16,6 +16,7 @@ import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
 import com.deblox.dockermod.features.deploys.rollout.Rollouts;
+import com.deblox.dockermod.features.deploys.rollout.TaskImages;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
@@ -28,7 +29,7 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
  */
 record DeploySequence(DeployPreparation preparation, DeployChecks checks, JournalEntries entries, DeployedFiles files,
 		DeployPulls pulls, DeployPlanner planner, Rollouts rollouts, WholeDeploys whole, DeployEndings endings,
-		ServicePlacement placement) {
+		ServicePlacement placement, TaskImages taskImages) {
 
 	/** Returns once the files are saved. The rest goes on without the client. */
 	RunOutput start(DeployCall call) throws IOException, InterruptedException {
@@ -68,6 +69,7 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 		DeployPlan plan;
 		try {
 			boolean hasPulled = this.pulls.pull(run, journal::notePulled);
+			this.taskImages.copy(run);
 			plan = hasPulled ? this.planner.planAgain(run.plan(), run.context()) : run.plan();
 			journal.announce(plan, this.planner.findNewImages(plan, run.context()));
 			this.placement.createVolumes(plan, run.context());

@@ -8,6 +8,7 @@ import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
+import com.deblox.dockermod.features.deploys.checks.BuildCacheProperties;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
@@ -19,6 +20,7 @@ import com.deblox.dockermod.features.deploys.containers.LostInputs;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.containers.SharedDataFolders;
 import com.deblox.dockermod.features.deploys.containers.UnspreadServices;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.files.SnapshotUpkeep;
@@ -34,6 +36,7 @@ import com.deblox.dockermod.features.deploys.request.CallReader;
 import com.deblox.dockermod.features.deploys.request.DeployRequests;
 import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
 import com.deblox.dockermod.features.deploys.rollout.Rollouts;
+import com.deblox.dockermod.features.deploys.rollout.TaskImages;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
@@ -42,11 +45,13 @@ import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.server.security.RoleRights;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(BuildCacheProperties.class)
 @Import({ ProjectsController.class, BlobsController.class, OneOffController.class, DeploySnapshots.class,
 		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ProjectTargets.class,
 		ProjectEraser.class, ComposeRuns.class, ProjectCatalog.class, ProjectHooks.class, LocalProjects.class,
@@ -56,9 +61,9 @@ import org.springframework.context.annotation.Import;
 		DeployPreparation.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
 		CutOffHostsCheck.class, SpreadNetworkCheck.class, HostGatewayCheck.class, DeploySettlement.class,
 		DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class, FailedDeploys.class,
-		HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
-		DeployList.class, PurgePlanner.class, PurgeSequence.class, RecordsTransfer.class,
-		ComposeFilter.Services.class })
+		HistoryImages.class, UnspreadServices.class, SharedDataFolders.class, TaskImages.class, DeployPulls.class,
+		DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class,
+		RecordsTransfer.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

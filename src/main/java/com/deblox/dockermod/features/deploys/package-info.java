@@ -16,7 +16,7 @@
 				"linux", "membership", "networks", "observability", "projectfiles", "projects", "provisioning",
 				"recreation", "replication", "rest", "rights", "routing", "security", "tasks", "traffic", "updates",
 				"web", "holds", "limits", "docker", "helpers", "snapshots", "secrets", "problems", "placement",
-				"images", "discovery", "logs", "losses" })
+				"images", "discovery", "logs", "losses", "settings" })
 @NullMarked
 package com.deblox.dockermod.features.deploys;
 

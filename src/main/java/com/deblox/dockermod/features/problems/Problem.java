@@ -53,7 +53,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
-			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK);
+			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK, Kind.SHARED_FOLDER);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -122,6 +122,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case BACKUP_AT_RISK -> "repository/" + this.owner + "/" + this.name;
 			case JOB_FAILED -> "job/" + this.owner + "/" + this.name;
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
+			case SHARED_FOLDER -> "folder/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
 			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST, BACKUP_HOST_LOST ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
@@ -214,7 +215,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 
-		JOB_FAILED("has a scheduled job that has not succeeded"),
+		SHARED_FOLDER("shares a folder with another project"), JOB_FAILED("has a scheduled job that has not succeeded"),
 		BACKUP_HOST_LOST("is the only server that still makes backups"),
 		BACKUP_AT_RISK("would lose its backups with its host"), NOT_SPREAD("has all replicas of a service on one host");
 

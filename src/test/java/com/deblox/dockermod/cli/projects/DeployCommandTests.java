@@ -277,6 +277,37 @@ class DeployCommandTests {
 	}
 
 	@Test
+	void deployWhenItsCommitIsAnAncestorOfTheDeployedOneWarns() throws IOException {
+		this.user.program("git", """
+				case "$*" in *"--is-ancestor HEAD bbbbbbbb" | *'--is-ancestor '*cccccccc*) ;; *) exit 1 ;; esac
+				""");
+		this.user.preview("\"commit\": \"bbbbbbbb-dirty\",");
+		assertThat(this.user.deploy().err()).contains("runs the commit bbbbbbbb-dirty", "an older one");
+		for (String sameOrUnrelated : new String[] { "cccccccc", "dddddddd" }) {
+			this.user.preview("\"commit\": \"" + sameOrUnrelated + "\",");
+			assertThat(this.user.deploy().err()).isEmpty();
+		}
+	}
+
+	@Test
+	void deployNamesItsImagesByTagsOfItsOwnAndRemovesThem() throws IOException {
+		model("\"build\": {},");
+		this.user.preview("\"commit\": \"\", \"buildsOn\": \"node2\", \"buildCache\": 7,");
+		assertThat(this.user.deploy("--build-on", "node3").out()).contains("Builds: web on node3",
+				"DOCKER_HOST=unix://");
+		String tag = this.user.sent("/options/builtAs/web").asString();
+		assertThat(tag).startsWith("dockermod-build:");
+		assertThat(this.user.node.requests).anyMatch((request) -> request.startsWith("DELETE /images/dockermod-build"))
+			.last()
+			.asString()
+			.contains("POST /build/prune?keep-storage=7", "node3");
+		this.user.deploy();
+		assertThat(this.user.sent("/options/builtAs/web").asString()).isNotEqualTo(tag);
+		this.user.preview("");
+		assertThat(this.user.deploy("--build-on", "node3").err()).contains("cannot build on node3");
+	}
+
+	@Test
 	void rollbackListsPreviewsAndReturnsWithTheLoginsOfItsTarget() throws IOException {
 		this.user.dockerConfig("{\"auths\": {\"old.example.com\": {\"auth\": \"YTpi\"}}}");
 		this.user.node.json(PATH + "deploys", """

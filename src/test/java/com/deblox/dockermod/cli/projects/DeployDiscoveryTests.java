@@ -50,6 +50,34 @@ class DeployDiscoveryTests {
 	}
 
 	@Test
+	void deployKeepsTheSecretsOfBuildsOnThisMachine() throws IOException {
+		this.user.write("compose.yaml", """
+				services:
+				  web: {build: {context: ., secrets: [npm, both, listed]}}
+				  task: {image: x, profiles: [tasks], secrets: [both]}
+				secrets: {npm: {environment: NPM}, both: {environment: BOTH}, listed: {environment: LISTED}}
+				""");
+		this.user.write(".env", "A=1\nLISTED='3' # note\nBOTH=4\n");
+		this.user.variables.putAll(Map.of("NPM", "1", "BOTH", "2"));
+		this.user.preview("\"onHost\": true,");
+		assertThat(this.user.deploy("--no-build").err()).contains("with the build secret LISTED")
+			.doesNotContain("BOTH");
+		assertThat(this.user.sent("/files/.env").asString()).contains("LISTED='3'");
+		this.user.preview("\"onHost\": false,");
+		assertThat(this.user.deploy("--no-build").err()).isEmpty();
+		assertThat(this.user.sent("/files/.env").asString()).isEqualTo("A=1\nLISTED=\nBOTH=4\n");
+		assertThat(this.user.sent("/options/variables")).hasToString("{\"BOTH\":\"2\",\"NPM\":\"\"}");
+	}
+
+	@Test
+	void deployWhenComposeCannotPrintAnSshKeyNamesTheSettingAndARemedy() throws IOException {
+		this.user.write("compose.yaml", "services: {web: {build: {context: ., ssh: [default=../key]}}}");
+		assertThat(this.user.deploy("--no-build").err()).contains("'build.ssh'", "ssh-add");
+		this.user.write("compose.yaml", "services: {web: {build: {context: ., ssh: [default]}}}");
+		assertThat(this.user.deploy("--no-build").status()).isZero();
+	}
+
+	@Test
 	void deployFollowsAllReferencesAndSendsOnlyUsedVariables() throws IOException {
 		this.user.write("compose.yaml", """
 				\uFEFFinclude: [{path: "${PART}/compose.yaml"}]

@@ -23,6 +23,7 @@ import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.core.traffic.NoTraffic;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.deploys.checks.BuildCacheProperties;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
@@ -51,8 +52,9 @@ import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
 import com.deblox.dockermod.features.snapshots.Snapshots;
-import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -122,7 +124,8 @@ final class Shop {
 		ComposeRuns runs = new ComposeRuns();
 		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
 		this.checks = new DeployChecks(new CallReader(this.requests, this.history, containers), checker, files,
-				containers, images, this.history, deployed, List.of());
+				containers, images, this.history, deployed, List.of(),
+				new BuildCacheProperties(DataSize.ofGigabytes(1)));
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 		Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,
@@ -130,7 +133,7 @@ final class Shop {
 		WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
 		DeployPreparation preparation = new DeployPreparation(holds, runs, this.checks, endings, entries, deployed);
 		this.sequence = new DeploySequence(preparation, this.checks, entries, deployed, mock(), planner, rollouts,
-				whole, endings, mock());
+				whole, endings, mock(), mock());
 		this.starts = new ProjectStarts(checker, this.checks, new RestoreSequence(preparation, this.checks, entries,
 				deployed, mock(), rollouts, endings, mock(), mock()));
 		this.recovery = new DeployRecovery(this.history, holds, runs, settlement, whole, this.checks, this.store,

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -15,6 +16,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
@@ -33,12 +35,14 @@ import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a deploy: for its preview, before it changes anything, and after its end. */
 public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
-		DeployImages images, DeployHistory history, DeployedFiles deployed, List<FeatureCheck> ofFeatures) {
+		DeployImages images, DeployHistory history, DeployedFiles deployed, List<FeatureCheck> ofFeatures,
+		BuildCacheProperties builds) {
 
 	public Preview preview(DeployCall call) throws IOException, InterruptedException {
 		DeployRequest request = this.reader.read(call);
@@ -54,7 +58,13 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		boolean readsHostFiles = true;
 		return new Preview(call.project().node(), plan.layout().folder(), request.savesInFolder(), isSameFolder,
 				plan.steps(), plan.findings().warnings(), plan.findings().objections(), readsHostFiles,
-				request.rollbackTo());
+				request.rollbackTo(),
+				this.history.of(call.project())
+					.stream()
+					.findFirst()
+					.map((last) -> last.described().commit())
+					.orElse(""),
+				context.caller().isAdmin() ? this.checker.self().value() : null, this.builds.buildCache().toBytes());
 	}
 
 	/**
@@ -64,6 +74,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	public DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
 		DeployRun run = prepare(call.project(), this.reader.read(call), call.context(), progress);
 		askFeatures(run.plan(), run.context());
+		checkBuilt(run);
 		checkAccepted(run);
 		return run;
 	}
@@ -92,8 +103,34 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	}
 
 	private void askFeatures(DeployPlan plan, RequestContext context) {
+		checkNotAllRemoved(plan);
 		new IneffectiveSettings(plan.model()).find().forEach(plan.findings()::warn);
 		checksOf(plan).forEach((check) -> check.checkPlan(describe(plan, context)));
+	}
+
+	/** Two repositories can give their projects the same name, such as {@code docker}. */
+	private void checkNotAllRemoved(DeployPlan plan) {
+		Origin origin = plan.request().origin();
+		Set<String> former = new TreeSet<>(plan.containers().keySet());
+		former.addAll(this.history.schedules(plan.project()).keySet());
+		ComposeModel model = plan.model();
+		if ((origin == Origin.OWN_FOLDER || origin == Origin.OTHER_FOLDER) && !former.isEmpty()
+				&& former.stream().noneMatch((service) -> model.service(service).exists() || model.keeps(service))) {
+			plan.findings()
+				.object("This deploy would remove all services of the project " + plan.project().name() + " ("
+						+ String.join(", ", former)
+						+ "): if your files are those of another project, give it a name of its own with 'name:' or -p.");
+		}
+	}
+
+	private void checkBuilt(DeployRun run) {
+		run.request().images().builtAs().forEach((service, tag) -> {
+			if (this.images.find(tag, run.context()).isMissing()) {
+				throw new EngineException(ErrorCode.CONFLICT, null,
+						"No available host has the image that was built for " + BadRequests.shown(service)
+								+ ", so nothing has changed: deploy again, with a builder that loads its images into the cluster");
+			}
+		});
 	}
 
 	private Stream<FeatureCheck> checksOf(DeployPlan plan) {
@@ -105,7 +142,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		Predicate<String> isNewVersion = (service) -> plan.request().rollbackTo() == null
 				&& !plan.services(DeployStep.Action.KEEP).contains(service);
 		return new FeatureCheck.Planned(plan.project(), context.caller(), plan.model(), plan.containers(), isNewVersion,
-				this.images.finder(context), plan.goal().changesNetwork(), plan.findings(),
+				plan.goal().preferringBuilt(this.images.finder(context)), plan.goal().changesNetwork(), plan.findings(),
 				plan.request().rollbackTo() != null);
 	}
 
@@ -149,10 +186,14 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	 * @param readsHostFiles tells this node from an older one, which ignores the files
 	 * above the folder and the settings that only the host has
 	 * @param rollbackTo the number of the deploy to which a rollback returns
+	 * @param commit the git commit of the last deploy, or an empty string
+	 * @param buildsOn where an administrator should build. A user has a builder
+	 * @param buildCache the bytes to which that client should then shrink the build cache
 	 */
 	public record Preview(String dockerInstance, String folder, boolean onHost, boolean sameFolder,
 			List<DeployStep> services, Set<String> warnings, Set<String> objections, boolean readsHostFiles,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo) {
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo, String commit,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String buildsOn, long buildCache) {
 
 	}
 

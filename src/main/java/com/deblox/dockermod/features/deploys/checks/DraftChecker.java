@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
@@ -34,6 +36,7 @@ import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
 import com.deblox.dockermod.features.deploys.plan.Goal;
 import com.deblox.dockermod.features.deploys.plan.WaitingServices;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
+import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.Origin;
@@ -114,11 +117,13 @@ public final class DraftChecker {
 							: loader.hashes(new ComposePlan(model, existing).toHash());
 			model.setImages(request.images().pinned());
 			this.places.checkAlone(project, context.caller(), model.owners());
+			Findings findings = new Findings();
+			new OuterPaths(request, existing, () -> readStored(project, context)).check(model, loader::leadsOutside,
+					findings);
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
 			Goal goal = this.planner.goal(project, request, model, preferExisting(hashes, asNamed, existing), existing,
 					waiting, context);
-			Findings findings = new Findings();
 			Set<String> rewritten = (request.origin() == Origin.BACKUP) ? Set.of()
 					: this.snapshots.check(project, request, model, findings);
 			goal.outdated().addAll(rewritten);
@@ -129,10 +134,34 @@ public final class DraftChecker {
 			plan = new DeployPlan(goal, existing, images, this.planner.plan(goal, existing, context), findings);
 			plan.findings().warnings().addAll(loader.warnings());
 			FolderChecks.checkWaitingMounts(plan, rewritten);
-
+			warnOfBuiltTasks(loader.unusable(), plan);
 		}
 		check(plan, context);
 		return plan;
+	}
+
+	/** The command has built these, so its user expects them to run. */
+	private static void warnOfBuiltTasks(Map<String, String> unusable, DeployPlan plan) {
+		unusable.forEach((task, reason) -> {
+			if (plan.request().images().built().contains(task)) {
+				plan.findings().warn("'dockermod run " + task + "' will fail: " + reason);
+			}
+		});
+	}
+
+	/** Returns nothing if the project has no stored files that compose accepts. */
+	private Optional<ComposeModel> readStored(ProjectId project, RequestContext context) {
+		try {
+			return Optional.ofNullable(this.files.stored(project))
+				.filter((stored) -> !stored.files().isEmpty())
+				.map((stored) -> ComposeRuns.unchecked(() -> read(project, stored.layout(), stored.files(), context)));
+		}
+		catch (EngineException ex) {
+			if (ex.errorCode() != ErrorCode.BAD_REQUEST) {
+				throw ex;
+			}
+			return Optional.empty();
+		}
 	}
 
 	private void check(DeployPlan plan, RequestContext context) throws IOException, InterruptedException {
@@ -192,6 +221,10 @@ public final class DraftChecker {
 	private Set<String> withoutSecrets(ProjectId project, Set<String> variables) {
 		variables.removeAll(this.secrets.of(project.owner(), project.name()).keySet());
 		return variables;
+	}
+
+	NodeName self() {
+		return this.places.self();
 	}
 
 	public UnaryOperator<String> concealer(ProjectId project) {

@@ -73,10 +73,17 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 			.valueStream()
 			.filter((name) -> request.origin().isRemote())
 			.map((name) -> name.asString(""))
-			.filter((name) -> !UnixPaths.isIn(name, List.of("..")))
 			.toList();
-		List<String> missing = names.isEmpty() ? names
-				: this.files.findMissing(this.plan.layout().folder(), names, context);
+		String folder = this.plan.layout().folder();
+		List<String> inside = names.stream().filter((name) -> !UnixPaths.isIn(name, List.of(".."))).toList();
+		List<String> missing = new ArrayList<>(
+				inside.isEmpty() ? inside : this.files.findMissing(folder, inside, context));
+		names.stream().filter((name) -> !inside.contains(name)).filter((name) -> {
+			String path = UnixPaths.resolve(folder, name);
+			return !this.files
+				.findMissing(UnixPaths.parent(path), List.of(path.substring(path.lastIndexOf('/') + 1)), context)
+				.isEmpty();
+		}).forEach(missing::add);
 		if (!missing.isEmpty()) {
 			this.plan.findings()
 				.object("A service would get an empty folder in the place of your " + String.join(", ", missing)

@@ -59,7 +59,7 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 
 	private void reportImage(String image, JsonNode settings) {
 		DeployRequest.Images wanted = this.plan.request().images();
-		boolean isBuilt = wanted.built().stream().map(this.plan.model()::imageOf).anyMatch(image::equals);
+		boolean isBuilt = this.plan.goal().isBuilt(image);
 		boolean isPulled = !wanted.pull().equals("never") && DeployImages.allowsPull(settings);
 		if (!isBuilt && !isPulled && this.images.find(image, this.context).isMissing()) {
 			this.plan.findings()

@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.labels.Labels;
@@ -29,6 +30,7 @@ import com.deblox.dockermod.core.images.ImageContent;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.updates.Registries;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -94,6 +96,22 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 		return KEPT + id.substring(id.indexOf(':') + 1).substring(0, DockerFormat.SHORT_ID);
 	}
 
+	/**
+	 * A site with uploads is what its team means to deploy, and a job has nothing to
+	 * restart.
+	 */
+	public static boolean keepsData(ComposeService service, ImageDetails image) {
+		if (image.isMissing() || service.isScheduled() || !service.label(Labels.DOMAIN).isBlank()) {
+			return !image.volumePaths().isEmpty();
+		}
+		return !image.volumePaths().isEmpty()
+				|| Stream.of(Labels.BACKUP, Labels.DUMP).anyMatch((label) -> !service.label(label).isBlank())
+				|| service.mounts()
+					.filter((mount) -> !mount.isReadOnly())
+					.anyMatch((mount) -> mount.isVolume() || (mount.isBind() && !HostPaths.isOfHost(mount.source())
+							&& !HostPaths.isOfSystem(mount.source())));
+	}
+
 	public static boolean allowsPull(JsonNode service) {
 		return service.has("image") && !List.of("never", "build").contains(service.path("pull_policy").asString(""));
 	}
@@ -147,11 +165,16 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 	/**
 	 * Describes an image that a client has just built. A user could name any image, so
 	 * only a private one counts for a user.
+	 * @param exactName finds it, even if its name has moved
 	 */
-	public Stream<Deploy.Image> describeBuilt(String name, RequestContext context) {
+	public Stream<Deploy.Image> describeBuilt(String name, String exactName, RequestContext context) {
+		return ownName(name, context).flatMap((full) -> ownName(exactName, context)
+			.flatMap((exact) -> asBuilt(full, find(exact, RequestContext.ofNode()))));
+	}
+
+	private Stream<String> ownName(String name, RequestContext context) {
 		return Stream.ofNullable(this.names.find(name, context.caller()))
-			.filter((full) -> context.caller().isAdmin() || ImageReference.isPrivate(full))
-			.flatMap((full) -> asBuilt(full, find(full, RequestContext.ofNode())));
+			.filter((full) -> context.caller().isAdmin() || ImageReference.isPrivate(full));
 	}
 
 	/**

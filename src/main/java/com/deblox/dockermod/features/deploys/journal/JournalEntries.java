@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -28,6 +29,7 @@ import com.deblox.dockermod.features.deploys.plan.Obstacle;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
 import com.deblox.dockermod.features.projectfiles.Origin;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Describes a deploy for the history, at its start and at its success. */
 public record JournalEntries(DeployHistory history, ProjectPlaces places, ProjectContainers containers,
@@ -48,8 +50,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.built()
 			.stream()
 			.sorted()
-			.flatMap((service) -> Stream.ofNullable(run.plan().images().get(service)))
-			.flatMap((image) -> this.images.describeBuilt(image, run.context()));
+			.flatMap((service) -> describeBuilt(run, service));
 		List<Deploy.Image> own = Stream.concat(built, this.history.pulled(run.project()).stream()).distinct().toList();
 		Deploy first = Deploy
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
@@ -57,6 +58,18 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.with(Deploy.Journal.open(caller, this.places.self(), former))
 			.withReport(DeployReport.of(commit, author).withPulled(own));
 		return new JournalWriter(first, this.history, this.places, run.progress());
+	}
+
+	/** Lists the image under each of its tags, because any of them would keep it. */
+	private Stream<Deploy.Image> describeBuilt(DeployRun run, String service) {
+		JsonNode tags = run.model()
+			.tasks()
+			.getOrDefault(service, run.model())
+			.entry("services", service)
+			.at("/build/tags");
+		return Stream.ofNullable(run.plan().images().get(service))
+			.flatMap((image) -> Stream.concat(Stream.of(image), tags.valueStream().map(ComposeText::of))
+				.flatMap((name) -> this.images.describeBuilt(name, run.plan().goal().exactName(image), run.context())));
 	}
 
 	/**
@@ -106,8 +119,8 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		run.model()
 			.tasks()
 			.forEach((name, model) -> this.images
-				.describe(Objects.requireNonNull(run.plan().images().get(name)), model.imageOf(name), true,
-						run.context())
+				.describe(Objects.requireNonNull(run.plan().images().get(name)),
+						run.plan().goal().exactName(model.imageOf(name)), true, run.context())
 				.ifPresent((image) -> used.put(name, image)));
 		return running.withReport(running.described().ended(services, replaced))
 			.succeeded(used, findOverlapping(run, now), waiting, versions)

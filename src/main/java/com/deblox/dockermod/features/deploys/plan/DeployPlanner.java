@@ -80,7 +80,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 	 */
 	public List<DeployStep> plan(Goal goal, Map<String, List<ContainerSummary>> existing, RequestContext context) {
 		ComposeModel model = goal.model();
-		Function<String, ImageDetails> image = this.images.finder(context);
+		Function<String, ImageDetails> image = goal.preferringBuilt(this.images.finder(context));
 		ServiceChanges changes = changes(goal, existing, image);
 		ComposePlan plan = new ComposePlan(model, existing);
 		Map<String, DeployStep> steps = new LinkedHashMap<>();
@@ -114,7 +114,23 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 			}
 			return (step.is(Action.KEEP) && restarts(step.service(), model, steps))
 					? step.with(Action.RESTART, null, null) : step;
-		}).map(changes::explain).toList(), existing, image, context);
+		}).map(changes::explain).map((step) -> noteRebuild(goal, step, image)).toList(), existing, image, context);
+	}
+
+	/** Without its cache, even the build of an unchanged commit makes a new image. */
+	private static DeployStep noteRebuild(Goal goal, DeployStep step, Function<String, ImageDetails> images) {
+		String image = goal.model().imageOf(step.service());
+		if (step.containers() == 0 || !goal.isBuilt(image)
+				|| !DeployImages.keepsData(goal.model().service(step.service()), images.apply(image))) {
+			return step;
+		}
+		if (step.is(Action.KEEP) && goal.request().images().builtAs().isEmpty()) {
+			return step.withNote("It keeps data, and restarts if its build makes a new image.");
+		}
+		return (step.is(Action.RECREATE) && step.changes().size() == 1
+				&& step.changes().getFirst().startsWith("image "))
+						? step.withNote("It keeps data, and restarts only because its build has made a new image.")
+						: step;
 	}
 
 	/** Plans the same goal after a pull, which can have brought newer images. */
@@ -145,7 +161,8 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 
 	public ServiceChanges changes(Goal goal, Map<String, List<ContainerSummary>> existing,
 			Function<String, ImageDetails> image) {
-		return new ServiceChanges(goal, this.history.ended(goal.project()), existing, (name) -> image.apply(name).id());
+		return new ServiceChanges(goal, this.history.ended(goal.project()), existing,
+				(name) -> image.apply(goal.exactName(name)).id());
 	}
 
 	private static void skipInitServices(Goal goal, boolean rollsOut, Map<String, DeployStep> steps) {

@@ -2,7 +2,10 @@ package com.deblox.dockermod.features.deploys.plan;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
@@ -20,5 +23,35 @@ import com.deblox.dockermod.features.deploys.request.DeployRequest;
 public record Goal(ProjectId project, DeployRequest request, ComposeModel model, Map<String, String> files,
 		Map<String, String> hashes, Map<String, Map<String, String>> versions, Set<String> outdated,
 		boolean changesNetwork, WaitingServices waiting) {
+
+	/** Whether the client builds an image, for this service or for another one. */
+	public boolean isBuilt(String image) {
+		return this.request.images().built().stream().anyMatch((service) -> runs(service, image));
+	}
+
+	/**
+	 * Returns the name under which to look for an image. Anybody can move its tag, but
+	 * not the one that the client's build has added.
+	 */
+	public String exactName(String image) {
+		return this.request.images()
+			.builtAs()
+			.entrySet()
+			.stream()
+			.filter((built) -> runs(built.getKey(), image))
+			.map(Map.Entry::getValue)
+			.findFirst()
+			.orElse(image);
+	}
+
+	/** Lets a search for images find those that the client has built. */
+	public Function<String, ImageDetails> preferringBuilt(Function<String, ImageDetails> images) {
+		return (name) -> images.apply(exactName(name));
+	}
+
+	private boolean runs(String service, String image) {
+		return !image.isEmpty() && ImageReference.asListed(image)
+			.equals(ImageReference.asListed(this.model.tasks().getOrDefault(service, this.model).imageOf(service)));
+	}
 
 }

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys.request;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -134,15 +135,25 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * Where the images come from.
 	 *
 	 * @param pull always, missing or never
+	 * @param pullsLocal whether a pull also replaces the images that hosts have built
 	 * @param built the services whose images the client has built
+	 * @param builtAs for each of these, a tag that only this build has set
 	 * @param pinned the images that some services get, whatever the files say
 	 * @param logins the client's own credentials, as under {@code auths} in
 	 * {@code config.json}
 	 */
-	public record Images(String pull, Set<String> built, Map<String, String> pinned, JsonNode logins) {
+	public record Images(String pull, boolean pullsLocal, Set<String> built, Map<String, String> builtAs,
+			Map<String, String> pinned, JsonNode logins) {
+
+		static Images of(String pull, JsonNode json) {
+			Map<String, String> builtAs = new TreeMap<>();
+			json.at("/options/builtAs").forEachEntry((service, tag) -> builtAs.put(service, tag.asString("")));
+			return new Images(pull, json.at("/options/pullsLocal").asBoolean(false),
+					Set.copyOf(DockerFormat.texts(json.path("built"))), builtAs, Map.of(), json.path("logins"));
+		}
 
 		static Images missing(Map<String, String> pinned, JsonNode logins) {
-			return new Images("missing", Set.of(), pinned, logins);
+			return new Images("missing", false, Set.of(), Map.of(), pinned, logins);
 		}
 
 		/** Leaves out the credentials. */

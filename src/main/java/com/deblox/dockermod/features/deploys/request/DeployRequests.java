@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -85,11 +84,7 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 			throw BadRequests
 				.badRequest("The field \"pull\" is " + BadRequests.shown(pull) + ": use always, missing or never");
 		}
-		return request(place, texts, json,
-				new DeployRequest.Images(pull,
-						json.path("built").valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()),
-						Map.of(), json.path("logins")),
-				null, context);
+		return request(place, texts, json, DeployRequest.Images.of(pull, json), null, context);
 	}
 
 	/**

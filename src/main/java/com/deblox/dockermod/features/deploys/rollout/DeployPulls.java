@@ -31,7 +31,6 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.base.formats.ImageReference;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -48,7 +47,6 @@ import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
-import com.deblox.dockermod.features.helpers.HostPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -142,11 +140,30 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 
 	private boolean isOutdated(DeployRun run, ComposeService service, ImageDetails image) {
 		String policy = service.json().path("pull_policy").asString(run.request().images().pull());
-		if (!DeployImages.allowsPull(service.json()) || run.request().images().built().contains(service.name())) {
+		if (!DeployImages.allowsPull(service.json()) || run.plan().goal().isBuilt(service.image())) {
 			return false;
 		}
-		return image.isMissing() || (isDue(policy, image, Instant.now()) && !service.image().contains("@")
-				&& !this.images.isLocal(service.image(), run.context()));
+		if (image.isMissing() || !isDue(policy, image, Instant.now()) || service.image().contains("@")) {
+			return image.isMissing();
+		}
+		if (isAskedFor(run, service) || !this.images.isLocal(service.image(), run.context())) {
+			return true;
+		}
+		if (service.has("build") && !run.request().origin().isApply()) {
+			run.progress()
+				.print("Image " + service.image() + " is not pulled for " + service.name()
+						+ ", because it was built in the cluster. To pull it, add --pull always.");
+		}
+		return false;
+	}
+
+	/**
+	 * Whether somebody wants the registry's image in the place of one that a host has
+	 * built. By default, a stranger's image of the same name must not replace that.
+	 */
+	private static boolean isAskedFor(DeployRun run, ComposeService service) {
+		return run.request().images().pullsLocal() || (service.has("build") && !run.request().origin().isApply()
+				&& service.json().path("pull_policy").asString("").equals("always"));
 	}
 
 	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
@@ -155,29 +172,13 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			return false;
 		}
 		if (run.request().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
-				&& keepsData(service, image)) {
+				&& DeployImages.keepsData(service, image)) {
 			run.progress()
 				.print("Image " + step.image() + " is not pulled for " + step.service()
 						+ ", which keeps data and has not changed. To pull it, add --pull always.");
 			return false;
 		}
 		return true;
-	}
-
-	/**
-	 * A site with uploads is what its team means to deploy, and a job has nothing to
-	 * restart.
-	 */
-	static boolean keepsData(ComposeService service, ImageDetails image) {
-		if (image.isMissing() || service.isScheduled() || !service.label(Labels.DOMAIN).isBlank()) {
-			return !image.volumePaths().isEmpty();
-		}
-		return !image.volumePaths().isEmpty()
-				|| Stream.of(Labels.BACKUP, Labels.DUMP).anyMatch((label) -> !service.label(label).isBlank())
-				|| service.mounts()
-					.filter((mount) -> !mount.isReadOnly())
-					.anyMatch((mount) -> mount.isVolume() || (mount.isBind() && !HostPaths.isOfHost(mount.source())
-							&& !HostPaths.isOfSystem(mount.source())));
 	}
 
 	/** Whether a {@code pull_policy} asks for an image that the cluster has. */
@@ -218,6 +219,11 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 						failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage() + advice.get());
 			}
 		}
+		if (run.request().images().pullsLocal() && this.images.isLocal(image.name(), run.context())) {
+			throw new DeployFailure("The cluster's own build of " + image.name()
+					+ " takes priority over the pulled image, so nothing has changed: run 'docker rmi --force "
+					+ image.name() + "', and deploy again");
+		}
 		if (isPartial(image, hosts)) {
 			// no host can copy such an image, and a later pull would lack the client's
 			// login
@@ -240,6 +246,9 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 	private String adviceAfterFailure(DeployRun run, Wanted image) {
 		if (run.data() != null) {
 			return "";
+		}
+		if (run.request().images().pullsLocal() && this.images.isLocal(image.name(), run.context())) {
+			return "\nNothing has changed. The cluster's image was built or loaded on a host: to keep it, give its service 'pull_policy: never'.";
 		}
 		return "\nNothing has changed." + (this.images.find(image.name(), run.context()).isMissing() ? ""
 				: " To deploy the images that the cluster has, add --pull never.");

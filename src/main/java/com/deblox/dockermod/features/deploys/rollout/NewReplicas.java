@@ -55,7 +55,7 @@ final class NewReplicas {
 	private final Lock lock = new ReentrantLock();
 
 	/** The image that each name meant when the rollout began. */
-	private final Map<String, ImageDetails> planned = new ConcurrentHashMap<>();
+	private final Map<String, PlannedImage> planned = new ConcurrentHashMap<>();
 
 	NewReplicas(DeployRun run, Deploy.Journal journal, RolloutState state, ComposeCalls compose,
 			ProjectContainers containers, DeployImages images) {
@@ -68,17 +68,18 @@ final class NewReplicas {
 	}
 
 	ImageDetails plannedImage(String service) {
+		return planned(service).details();
+	}
+
+	private PlannedImage planned(String service) {
 		return this.planned.computeIfAbsent(this.run.model().imageOf(service),
-				(name) -> this.images.find(name, this.run.context()));
+				(name) -> PlannedImage.of(this.run, name, this.images));
 	}
 
 	ReplicaGate.Template template(String service) {
 		ImageDetails image = plannedImage(service);
 		EarlyCheckChoice early = new EarlyCheckChoice(image, this.run.model().isNeeded(service, Dependency.HEALTHY));
-		return new ReplicaGate.Template(this.journal.id(), this.run.model().dependencies(service), image,
-				() -> !image.isMissing() && !this.images.find(this.run.model().imageOf(service), this.run.context())
-					.id()
-					.equals(image.id()),
+		return new ReplicaGate.Template(this.journal.id(), this.run.model().dependencies(service), planned(service),
 				(this.run.model().dependencies(service).isEmpty() && this.run.starts(service)
 						&& !this.run.model().service(service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
 				this.run.model().service(service).has("container_name"), this.run.formerVolumes(),

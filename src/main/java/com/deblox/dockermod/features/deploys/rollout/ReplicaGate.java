@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -14,7 +13,6 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -126,10 +124,6 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		if (this.template.hash() != null) {
 			labels.put(Labels.CONFIG_HASH, this.template.hash());
 		}
-		if (this.template.hasTagMoved().getAsBoolean()) {
-			spec.put("Image", this.template.image().id());
-			labels.put(Labels.COMPOSE_IMAGE, this.template.image().id());
-		}
 		for (JsonNode endpoint : new CreateRequest(spec).endpoints()) {
 			if (endpoint.path("Aliases") instanceof ArrayNode aliases) {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
@@ -138,7 +132,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		AnonymousVolumes.restore(this.template.formerVolumes(), spec);
 		ContainerDetails old = slot.old();
 		if (old != null) {
-			AnonymousVolumes.inherit(old, this.template.image(), spec);
+			AnonymousVolumes.inherit(old, this.template.image().details(), spec);
 			if (slot.stopsFirst()) {
 				labels.put(Labels.COMPOSE_REPLACE, old.id());
 			}
@@ -146,11 +140,10 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 		this.template.earlyChecks().accept(spec, old);
 		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
-		NodeResponse.Answered response = NodeResponse.Answered
-			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
+		NodeResponse.Answered response = this.template.image()
+			.create(request.withPath(request.path().without("name").with("name", temporary))
 				.withHeader(LostReplicas.PLANNED, "1")
-				.withContext(new RequestContext(request.caller(), new RequestId(this.template.deploy())))
-				.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
+				.withContext(new RequestContext(request.caller(), new RequestId(this.template.deploy()))), spec, next);
 		String id = response.createdId();
 		if (id != null) {
 			this.created.add(new Created(id, response.node(), name, old));
@@ -177,16 +170,14 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 *
 	 * @param deploy the request id of the deploy, which becomes a label
 	 * @param image the image of the plan
-	 * @param hasTagMoved whether a build or a pull has given its name to another image
-	 * since
 	 * @param hash what a whole {@code compose up} expects, if that can differ: before
 	 * 2.29.3, the hash covers the dependencies, which compose drops for a single service
 	 * @param hasFixedName whether the service has {@code container_name}
 	 * @param starts whether the daemon gets their starts
 	 * @param earlyChecks gets each spec, and the replica that it replaces
 	 */
-	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, BooleanSupplier hasTagMoved,
-			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes, boolean starts,
+	record Template(String deploy, List<Dependency> dependencies, PlannedImage image, @Nullable String hash,
+			boolean hasFixedName, Map<String, Map<String, String>> formerVolumes, boolean starts,
 			BiConsumer<ObjectNode, @Nullable ContainerDetails> earlyChecks) {
 
 	}

@@ -152,8 +152,9 @@ public final class WholeStart {
 				awaitDependencies(request.path().containerReference());
 			}
 			boolean isCreate = request.operation().name().equals("POST /containers/create");
-			EngineResponse response = next.execute(isCreate ? complete(request)
-				.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id()))) : request);
+			EngineResponse response = isCreate ? create(
+					request.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id()))), next)
+					: next.execute(request);
 			if (isCreate && !response.isError()) {
 				this.hosts.add(response.node());
 			}
@@ -207,14 +208,17 @@ public final class WholeStart {
 		return this.isRefused;
 	}
 
-	private EngineRequest complete(EngineRequest create) {
+	private EngineResponse create(EngineRequest create, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
 		String service = new CreateRequest(spec).label(Labels.SERVICE);
-		new EarlyCheckChoice(this.images.find(this.run.model().imageOf(service), this.run.context()),
-				this.run.model().isNeeded(service, Dependency.HEALTHY))
-			.applyTo(spec, null);
+		PlannedImage image = PlannedImage.of(this.run, this.run.model().imageOf(service), this.images);
+		new EarlyCheckChoice(image.details(), this.run.model().isNeeded(service, Dependency.HEALTHY)).applyTo(spec,
+				null);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
-		return create.withBody(JsonMapper.shared().writeValueAsBytes(spec));
+		// compose runs pre_start in a container that is no replica, and can have another
+		// image
+		return spec.path("Labels").has(Labels.NUMBER) ? image.create(create, spec, next).toResponse()
+				: next.execute(create.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
 	}
 
 }

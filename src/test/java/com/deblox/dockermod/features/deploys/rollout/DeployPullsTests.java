@@ -6,6 +6,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -34,7 +35,7 @@ class DeployPullsTests {
 		JsonNode service = JsonMapper.shared()
 			.valueToTree(Map.of("labels", Map.of(label, "set"), "volumes",
 					List.of(Map.of("type", type, "source", source, "read_only", isReadOnly))));
-		assertThat(DeployPulls.keepsData(new ComposeService("redis", service),
+		assertThat(DeployImages.keepsData(new ComposeService("redis", service),
 				new ImageDetails(JsonMapper.shared().valueToTree(Map.of("Id", "1")))))
 			.isEqualTo(keeps);
 	}

@@ -1,0 +1,48 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import com.deblox.dockermod.base.linux.ProgramRun;
+import com.deblox.dockermod.cli.CliEnvironment;
+
+/** Asks git about the folder of a project. Without git, there are no answers. */
+record Checkout(CliEnvironment environment, Path folder) {
+
+	/** Whether this checkout is an ancestor of a commit, as far as it has that one. */
+	boolean isBehind(String commit) {
+		String id = commit.replaceFirst("-.*", "");
+		return id.matches("\\p{XDigit}{7,}") && git("merge-base", "--is-ancestor", "HEAD", id).isPresent()
+				&& git("merge-base", "--is-ancestor", id, "HEAD").isEmpty();
+	}
+
+	/** Marks the commit as {@code git describe} does, but also for an untracked file. */
+	Optional<String> findCommit() {
+		return git("rev-parse", "--short=12", "HEAD")
+			.map((commit) -> commit + git("status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty")
+				.orElse("-unchecked"));
+	}
+
+	private Optional<String> git(String... words) {
+		Path git = this.environment.program("git");
+		if (git == null) {
+			return Optional.empty();
+		}
+		ProcessBuilder command = new ProcessBuilder(git.toString(), "--no-optional-locks", "-C",
+				this.folder.toString());
+		command.command().addAll(List.of(words));
+		try {
+			return Optional.of(ProgramRun.of(command, "", Duration.ofSeconds(5)))
+				.filter(ProgramRun::succeeded)
+				.map((run) -> run.text().strip());
+		}
+		catch (IOException ex) {
+			// the commit only describes the deploy
+			return Optional.empty();
+		}
+	}
+
+}
