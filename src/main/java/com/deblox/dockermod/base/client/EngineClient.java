@@ -273,7 +273,7 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	}
 
 	public void rename(String id, String name) {
-		post(DockerPath.of("containers", id, "rename").with("name", name), null);
+		ContainerRename.run(this, id, name);
 	}
 
 	public void setRestartPolicy(String id, JsonNode policy) {

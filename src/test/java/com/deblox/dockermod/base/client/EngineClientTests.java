@@ -1,5 +1,7 @@
 package com.deblox.dockermod.base.client;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -12,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class EngineClientTests {
+
+	private final List<String> changes = new ArrayList<>();
 
 	private long seconds;
 
@@ -31,6 +35,35 @@ class EngineClientTests {
 	void stopWhenTheDaemonNeverNoticesTheExitFails() {
 		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> stop(() -> Map.of("Running", true)))
 			.withMessageStartingWith("Docker shows db as running");
+	}
+
+	@Test
+	void renameWhenTheContainerWaitsForItsRestartStopsItMeanwhile() {
+		refusingRename(404, true).rename("1", "old");
+		assertThat(this.changes).containsExactly("rename", "stop", "rename", "start");
+	}
+
+	@Test
+	void renameWhenTheRefusalHasAnotherCauseStopsNothing() {
+		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> refusingRename(500, false).rename("1", "old"));
+		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> refusingRename(409, true).rename("1", "old"));
+		assertThat(this.changes).containsExactly("rename", "rename");
+	}
+
+	/** A daemon that renames its running container only after a stop. */
+	private EngineClient refusingRename(int status, boolean isRestarting) {
+		NodeName node = new NodeName("a");
+		return new EngineClient((request) -> {
+			String operation = request.path().toString().replaceAll("\\?.*", "").replaceAll(".*/", "");
+			if (!operation.equals("json")) {
+				this.changes.add(operation);
+			}
+			if (operation.equals("rename") && !this.changes.contains("stop")) {
+				throw new DaemonError(status, "refused");
+			}
+			return EngineResponse.json(node,
+					Map.of("Id", "1", "Name", "/db", "State", Map.of("Running", true, "Restarting", isRestarting)));
+		}, RequestContext.ofNode(), (time) -> this.seconds += time.toSeconds());
 	}
 
 	private void stop(Supplier<Map<String, Object>> state) {
