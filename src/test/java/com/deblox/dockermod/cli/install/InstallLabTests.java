@@ -149,13 +149,20 @@ class InstallLabTests {
 		this.lab.run("servers", "2");
 		Page page = Page.read(Path.of("docs/tutorial.md"));
 		List<Page.Fence> fences = page.commands("servers");
-		int loss = fences.stream().map(Page.Fence::off).toList().indexOf("host-b");
+		int loss = fences.stream().map(Page.Fence::off).toList().indexOf("host-a");
 		List<Page.Fence> before = new ArrayList<>(fences.subList(0, loss));
-		before.add(fence(page.lines().size(), "(export -p; declare -f site; echo cd $PWD) >~/shell"));
+		before.add(loss - 1, fence(fences.get(loss - 1).line() - 1,
+				"docker exec reader-db-1 psql -U postgres miniflux -c 'CREATE TABLE kept AS SELECT 4711'"));
+		before.add(fence(page.lines().size(), "(export -p; echo cd $PWD) >~/shell"));
 		run(page, before);
-		this.lab.run("debian-off", "debian2");
+		this.lab.run("debian-off", "debian1");
 		List<Page.Fence> after = new ArrayList<>(fences.subList(loss, fences.size()));
 		after.addFirst(fence(1, "source ~/shell"));
+		after.add(fence(page.lines().size(), FUNCTIONS + """
+				says 4711 docker exec reader-db-1 psql -U postgres miniflux -c 'TABLE kept'
+				[[ $(dockermod nodes --quiet) == host-b ]]
+				dockermod status || true
+				"""));
 		run(page, after);
 		previewPullRequest();
 	}
@@ -166,7 +173,7 @@ class InstallLabTests {
 		Page.Fence purge = page.commands("servers").getLast();
 		Page.Fence before = fence(1, FUNCTIONS + "export DOCKER_CONTEXT=production; mkdir ~/pr && cd ~/pr");
 		Page.Fence served = fence(deploy.line() + 1, """
-				curl --insecure --connect-to ::host-a: https://pr-42.preview.example.com
+				curl --insecure --connect-to ::host-b: https://pr-42.preview.example.com
 				docker volume inspect pr-42_uploads
 				""");
 		Page.Fence gone = fence(purge.line() + 1, """
