@@ -45,8 +45,9 @@ public record PathReport(long rulesLostSince, List<PathReport.Path> paths) {
 		 */
 		public String describe(String hosts) {
 			if (this.largest == 0) {
-				return "packets do not pass between " + hosts + ": unless another finding names a missing rule, "
-						+ "let the UDP port " + this.port + " through the firewalls of both hosts";
+				return "packets do not pass between " + hosts + " in " + HostNotices.list(this.networks)
+						+ ": let the UDP port " + this.port
+						+ " through the firewalls of both hosts, or add the rule that 'dockermod doctor' names";
 			}
 			return "only packets of up to " + this.largest + " bytes pass between " + hosts
 					+ ", so large answers hang in " + HostNotices.list(this.networks) + ", whose MTU is " + this.mtu

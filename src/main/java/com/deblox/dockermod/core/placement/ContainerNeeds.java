@@ -27,7 +27,7 @@ public record ContainerNeeds(ObjectNode spec, @Nullable String platform) {
 	/** Returns an order for the target, or without one for any node but the source. */
 	public CreateOrder order(String source, @Nullable NodeName target, RequestContext context) {
 		ObjectNode spec = this.spec.deepCopy();
-		spec.putArray("Env").add("constraint:node!=" + source);
+		spec.withArrayProperty("Env").add("constraint:node!=" + source);
 		return new CreateOrder(spec, null, null, PullPolicy.NEVER, target, null, this.platform, null, null, context);
 	}
 

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.placement;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,9 +106,14 @@ final class OverlayHostFilter implements PlacementFilter {
 	 * Finds the hosts whose containers miss others in the overlays, each with the reason.
 	 */
 	Map<NodeName, String> findCutOff(@Nullable BrokenPaths paths, @Nullable NodeName home, ContainerIndex containers) {
+		return findCutOff(networks(), paths, home, containers);
+	}
+
+	static Map<NodeName, String> findCutOff(Collection<String> networks, @Nullable BrokenPaths paths,
+			@Nullable NodeName home, ContainerIndex containers) {
 		Map<NodeName, String> reasons = new HashMap<>();
 		if (paths != null) {
-			networks().forEach((network) -> reasons.putAll(paths.findCutOff(network, home,
+			networks.forEach((network) -> reasons.putAll(paths.findCutOff(network, home,
 					(node) -> containers.byNetwork(network).filter((one) -> one.node().equals(node)).count())));
 		}
 		return reasons;

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.placement;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -175,6 +176,15 @@ public final class Placement implements MeterBinder {
 			}
 		}
 		return cutOff;
+	}
+
+	/**
+	 * Finds the hosts on which a container would miss others in these networks, each with
+	 * the reason. The order for a move or a failover has no networks that would show
+	 * that.
+	 */
+	public Map<NodeName, String> findCutOff(Collection<String> networks) {
+		return OverlayHostFilter.findCutOff(networks, this.paths, null, this.index.containers());
 	}
 
 	/** Prefers the nodes that have the image, so that it need not be copied. */

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.failover;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -16,7 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks the placement for the hosts to which a container can fail over. Its volumes and
- * networks do not count, because each host can have them.
+ * networks do not count, because each host can have them. A host without a working path
+ * comes last.
  */
 record FailoverTargets(Placement placement) {
 
@@ -47,12 +49,15 @@ record FailoverTargets(Placement placement) {
 		}
 	}
 
-	private static CreateOrder order(CopyRecord copy, boolean withAffinities) {
+	private CreateOrder order(CopyRecord copy, boolean withAffinities) {
 		PortableSpec portable = PortableSpec.of(copy);
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("HostConfig", portable.spec().withObjectProperty("HostConfig").remove(ON_EACH_HOST));
 		ObjectNode labels = portable.spec().withObjectProperty("Labels").retain(RULES);
 		spec.set("Labels", withAffinities ? labels : labels.without(ContainerNeeds.AFFINITIES));
+		this.placement.findCutOff(portable.networks().stream().map((one) -> new NetworkDetails(one).name()).toList())
+			.keySet()
+			.forEach((host) -> spec.withArrayProperty("Env").add("constraint:node!=~" + host));
 		return new ContainerNeeds(spec, portable.platform()).order(copy.node(), null, RequestContext.ofNode());
 	}
 

@@ -78,6 +78,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ProjectDirectory direct
 		selection.containers().forEach((container) -> checkMounts(container, node));
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		warnings.addAll(choice.checkSites(node));
+		choice.warnOfPath(node).ifPresent(warnings::add);
 		checkPorts(selection, residents, node);
 		PortAddresses.check(selection.containers(), target);
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.moves;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -92,7 +93,13 @@ record TargetSelector(Placement placement, SiteRoutes routes, DataHost source, M
 			throw DataHost.refusal("No single node can take all containers of " + this.selection.order().name()
 					+ ": name a node to see its reason");
 		}
-		return common;
+		Map<NodeName, String> cutOff = this.placement.findCutOff(this.selection.networks());
+		List<NodeName> connected = common.stream().filter((node) -> !cutOff.containsKey(node)).toList();
+		if (connected.isEmpty()) {
+			throw DataHost.refusal(this.selection.order().name() + " could only move to " + common.getFirst() + ", but "
+					+ cutOff.get(common.getFirst()));
+		}
+		return connected;
 	}
 
 	/** Refuses a node that cannot take the containers, and returns warnings. */
@@ -109,6 +116,12 @@ record TargetSelector(Placement placement, SiteRoutes routes, DataHost source, M
 			return List.of("A container has a constraint that " + target
 					+ " does not meet: change it before the container is created again.");
 		}
+	}
+
+	/** An administrator can have reasons to name such a host. */
+	Optional<String> warnOfPath(NodeName target) {
+		return Optional.ofNullable(this.placement.findCutOff(this.selection.networks()).get(target))
+			.map((reason) -> "On " + target + ", " + reason + ".");
 	}
 
 	private Set<ContainerNeeds> needs(List<String> rules) {

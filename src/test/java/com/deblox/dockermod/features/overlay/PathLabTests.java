@@ -80,6 +80,33 @@ class PathLabTests extends LabTests {
 
 	@Test
 	@Tag("release-outages")
+	void drainAndFailoverAvoidAHostWithoutAPath() throws IOException {
+		write("1", 3, "", "");
+		this.shop.deploy();
+		onHost("node3", "iptables -I" + BLOCK);
+		await(SECONDS).untilAsserted(() -> assertThat(problems()).contains("path-broken", "shop_default"));
+		write("2", 4, "", "");
+		this.shop.deploy();
+		try {
+			this.shop.run("nodes", "drain", "node2", "--move");
+			assertThat(MoveLab.containers("node3")).isEmpty();
+			assertThat(Dockermod.run(node1, "move", "shop-web-1").err())
+				.contains("could only move to node3, but packets do not pass");
+			assertThat(Dockermod.run(node1, "move", "shop-web-1", "node3", "--dry-run").toString())
+				.contains("On node3, packets do not pass");
+		}
+		finally {
+			this.shop.run("nodes", "undrain", "node2");
+		}
+		OverlayLab.docker("run -d --name spare --network shop_default -e constraint:node==~node2 "
+				+ "-l dockermod.failover=on-node-failure-or-split busybox sleep 1000");
+		await(SECONDS).untilAsserted(() -> assertThat(Dockermod.run(node1, "failover").out()).contains("spare"));
+		breaks("kill-host", "node2");
+		await(180).untilAsserted(() -> assertThat(MoveLab.containers("node1")).contains("spare"));
+	}
+
+	@Test
+	@Tag("release-outages")
 	void smallerMtuIsAProblemWhoseRemedyLetsLargeAnswersPass() throws IOException {
 		String client = "client: {image: busybox, command: sleep 1000, stop_signal: KILL, environment: ['constraint:node==node3']}";
 		write("1", 3, client, "");
