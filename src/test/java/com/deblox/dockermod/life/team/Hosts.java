@@ -2,34 +2,43 @@ package com.deblox.dockermod.life.team;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.OverlayLab;
 import tools.jackson.databind.JsonNode;
 
 import static com.deblox.dockermod.lab.LabTests.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The faults of the hosts, and what their daemons have. At most one host is lost, and
- * another one can reboot meanwhile.
+ * The faults of the hosts, and what their daemons have. At least one host is not lost,
+ * and it can reboot meanwhile.
  */
 final class Hosts {
 
 	static final String POSTGRES = lab.registry() + "/postgres:17-alpine";
 
-	private volatile String lost = "";
+	static final String NGINX = lab.registry() + "/nginx:1.29-alpine";
+
+	private static final String BLOCK = " INPUT -p udp --dport 5702:5703 -j DROP";
+
+	/** The hosts that are lost now, in the order of their loss. */
+	private final List<Loss> losses = new CopyOnWriteArrayList<>();
+
+	private volatile List<String> installed = Lab.NODES;
 
 	private volatile String rebooting = "";
 
 	private volatile String lastLost = "";
 
-	private volatile boolean isCut;
-
-	private volatile Instant lostAt = Instant.MAX;
+	private volatile String blocked = "";
 
 	/** Gives all hosts empty disks, so that nothing of an earlier life is left. */
 	static void renew() {
@@ -39,37 +48,60 @@ final class Hosts {
 	}
 
 	/** Each backup would contain an image that came from no registry. */
-	static void publishImage() {
+	static void publishImages() {
 		lab.repair();
-		MoveLab.onDaemon("node1", "load --quiet --input", lab.standIns("postgres"));
-		MoveLab.onDaemon("node1", "tag postgres:17-alpine " + POSTGRES);
-		MoveLab.onDaemon("node1", "push --quiet " + POSTGRES);
+		for (String image : List.of(POSTGRES, NGINX)) {
+			String name = image.substring(image.indexOf('/') + 1);
+			MoveLab.onDaemon("node1", "load --quiet --input", lab.standIns(name.substring(0, name.indexOf(':'))));
+			MoveLab.onDaemon("node1", "tag " + name + " " + image);
+			MoveLab.onDaemon("node1", "push --quiet " + image);
+		}
+	}
+
+	/** Like {@link #renew}, but starts only the first host. */
+	void beginAlone() {
+		Lab.NODES.forEach((host) -> lab.run("wipe-host", host));
+		this.installed = List.of(Lab.NODES.getFirst());
+		lab.run("start-host", Lab.NODES.getFirst());
+		awaitMembers(live());
+	}
+
+	void grow() {
+		Lab.NODES.stream()
+			.filter((host) -> !this.installed.contains(host))
+			.forEach((host) -> lab.run("start-host", host));
+		this.installed = Lab.NODES;
+		awaitMembers(live());
 	}
 
 	List<String> live() {
-		return Lab.NODES.stream().filter((host) -> !host.equals(this.lost) && !host.equals(this.rebooting)).toList();
+		return this.installed.stream()
+			.filter((host) -> !host.equals(this.rebooting)
+					&& this.losses.stream().noneMatch((loss) -> loss.host().equals(host)))
+			.toList();
 	}
 
-	/** Returns this node, or else the next one that is up. */
+	/** Returns this node, or else the next one that is up, and waits for one. */
 	LabNode via(String wish) {
-		return live().contains(wish) ? lab.node(wish) : via(MoveLab.after(wish));
+		List<String> live = LabTests.await(300).pollInSameThread().until(this::live, (hosts) -> !hosts.isEmpty());
+		return lab.node(Stream.iterate(wish, MoveLab::after).filter(live::contains).findFirst().orElseThrow());
 	}
 
 	boolean isOneLost() {
-		return !this.lost.isEmpty();
+		return !this.losses.isEmpty();
+	}
+
+	boolean isOneBlocked() {
+		return !this.blocked.isEmpty();
 	}
 
 	String lastLost() {
 		return this.lastLost;
 	}
 
-	Instant lostAt() {
-		return this.lostAt;
-	}
-
-	/** Returns the host that runs on without the others, or an empty string. */
-	String cutOff() {
-		return this.isCut ? this.lost : "";
+	/** Returns the host that runs on without the others. */
+	Optional<String> cutOff() {
+		return this.losses.stream().filter(Loss::isCut).map(Loss::host).findFirst();
 	}
 
 	void reboot(String host, boolean isOrderly) {
@@ -77,31 +109,74 @@ final class Hosts {
 		if (isOrderly) {
 			lab.run("stop", host);
 		}
-		lab.run("kill-host", host);
+		switchOff("kill-host", host);
 		lab.run("start-host", host);
 		this.rebooting = "";
 		awaitMembers(live());
 	}
 
-	void lose(String host, boolean isCut) {
-		this.lostAt = Instant.now();
-		this.lost = host;
-		this.lastLost = host;
-		this.isCut = isCut;
-		lab.run(isCut ? "cut" : "kill-host", host);
+	void restartNode(String host, Runnable meanwhile) {
+		this.rebooting = host;
+		lab.run("stop", host);
+		try {
+			meanwhile.run();
+		}
+		finally {
+			lab.run("start", host);
+			this.rebooting = "";
+		}
 		awaitMembers(live());
 	}
 
-	void bringBack(boolean withDisk) {
-		if (!isOneLost()) {
+	void block(String host) {
+		unblock();
+		this.blocked = host;
+		OverlayLab.onHost(host, "iptables -I" + BLOCK);
+	}
+
+	void unblock() {
+		if (isOneBlocked()) {
+			OverlayLab.onHost(this.blocked, "iptables -D" + BLOCK);
+			this.blocked = "";
+		}
+	}
+
+	private void switchOff(String verb, String host) {
+		lab.run(verb, host);
+		if (host.equals(this.blocked)) {
+			this.blocked = "";
+		}
+	}
+
+	void lose(String host, boolean isCut) {
+		if (live().size() < 2 || (isCut && isOneLost())) {
 			return;
 		}
-		if (!withDisk) {
-			lab.run("wipe-host", this.lost);
+		this.losses.add(new Loss(host, isCut, Instant.now()));
+		this.lastLost = host;
+		if (isCut) {
+			lab.run("cut", host);
 		}
-		lab.run((withDisk && this.isCut) ? "heal" : "start-host", this.lost);
-		awaitMembers(Lab.NODES);
-		this.lost = "";
+		else {
+			switchOff("kill-host", host);
+		}
+		awaitMembers(live());
+	}
+
+	/** Ends the last loss, and returns it. */
+	Optional<Loss> bringBack(boolean withDisk) {
+		if (!isOneLost()) {
+			return Optional.empty();
+		}
+		Loss loss = this.losses.getLast();
+		if (!withDisk) {
+			switchOff("wipe-host", loss.host());
+		}
+		lab.run((withDisk && loss.isCut()) ? "heal" : "start-host", loss.host());
+		awaitMembers(Stream.concat(live().stream(), Stream.of(loss.host())).sorted().toList());
+		this.losses.remove(loss);
+		this.losses.forEach((earlier) -> this.lastLost = earlier.host());
+		return Optional.of(loss);
 	}
 
 	private static void awaitMembers(List<String> members) {
@@ -135,6 +210,10 @@ final class Hosts {
 	/** Returns the live host with this name or with this project's data, or else any. */
 	String find(String target) {
 		return live().contains(target) ? target : withDataOf(target).stream().findFirst().orElse(live().getLast());
+	}
+
+	/** The loss of a host, which runs on if it is only cut off. */
+	record Loss(String host, boolean isCut, Instant time) {
 	}
 
 	/** A container as its daemon lists it. */

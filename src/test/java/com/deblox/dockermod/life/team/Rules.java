@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.life.team.Hosts.Replica;
 import com.deblox.dockermod.life.team.TeamProject.Existence;
 import org.awaitility.core.ThrowingRunnable;
@@ -23,25 +24,26 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The rules that must hold after each step. A lost row breaks them at once. For all else,
  * the cluster gets time to settle.
  */
-record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRuns runs) {
+record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, Visitor visitor, DueRuns runs) {
 
 	private static final int SETTLING_SECONDS = 150;
 
 	/** A problem that can pass by itself explains an outage only after this time. */
 	private static final Duration PASSING = Duration.ofSeconds(75);
 
-	private static final Set<String> OF_LOST_HOST = Set.of("node-lost", "node-stopped", "data-lost", "service-lost");
+	private static final Set<String> OF_OUTAGES = Set.of("node-lost", "node-stopped", "data-lost", "service-lost",
+			"path-broken");
 
 	/** These stay while all runs, until somebody acts or a later attempt succeeds. */
 	private static final Set<String> LASTING = Set.of("deploy-failed", "backup-failed", "restore-failed", "job-failed",
-			"data-set-aside", "not-spread", "backup-host-lost");
+			"data-set-aside", "not-spread", "backup-host-lost", "replaced-host");
 
 	/** Checks all rules through one node. */
 	void check(LabNode node) {
 		Instant start = Instant.now();
 		eventually(() -> {
 			checkNothingMoves(node);
-			boolean isWell = !this.hosts.isOneLost();
+			boolean isWell = !this.hosts.isOneLost() && !this.hosts.isOneBlocked();
 			for (TeamProject project : this.team.projects) {
 				isWell &= check(project, node, Instant.now().isAfter(start.plus(PASSING)));
 			}
@@ -54,6 +56,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 		});
 		this.team.projects.forEach((project) -> project.ledger.resume(Instant.now()));
 		assertThat(this.client.servers()).as("the databases that took rows, in turn").doesNotHaveDuplicates();
+		assertThat(this.visitor.wrongPages()).as("the wrong pages").isEmpty();
 	}
 
 	void eventually(ThrowingRunnable rule) {
@@ -84,11 +87,35 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 			checkRows(project, rows.get(), start, node);
 			checkReplicas(project, replicas, hasWaited);
 		}
-		else if (project.existence == Existence.YES) {
-			assertThat(problems(node)).as("%s does not answer, with %s. The problems", project.name, replicas)
+		boolean answers = rows.isPresent()
+				&& (!project.isSite() || this.visitor.getsAllPages(this.visitor.findProxies()));
+		if (!answers && project.existence == Existence.YES) {
+			assertThat(problems(node))
+				.as("%s gives no %s, with %s. The problems", project.name, rows.isPresent() ? "pages" : "rows",
+						replicas)
 				.anyMatch((one) -> explains(one, project, hasWaited));
 		}
-		return rows.isPresent();
+		return answers;
+	}
+
+	/**
+	 * Returns a check for the time in which a host has no node: the site's pages still
+	 * come, and its containers there still find each other by name.
+	 */
+	Runnable withoutNode(String host) {
+		List<String> proxies = this.visitor.findProxies();
+		if (this.team.reader.read(this.team.project("site")).isEmpty() || !this.visitor.getsAllPages(proxies)) {
+			return () -> this.terminal.note("the site was down before the node of " + host + " stopped");
+		}
+		List<Replica> replicas = this.hosts.replicasOf("site");
+		return () -> {
+			assertThat(this.visitor.getsAllPages(proxies)).as("whether the pages come without a node").isTrue();
+			replicas.stream()
+				.filter((one) -> one.host().equals(host) && one.runs("web"))
+				.forEach((one) -> assertThat(OverlayLab.in(host, one.id(), "timeout 10 wget -qO- admin").output())
+					.as("what " + one + " gets without a node")
+					.isEqualToIgnoringNewLines(Visitor.ADMIN));
+		};
 	}
 
 	private void checkRows(TeamProject project, List<String> rows, Instant read, LabNode node) {
@@ -125,8 +152,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, DueRun
 	private static boolean explains(JsonNode problem, TeamProject project, boolean hasWaited) {
 		String kind = problem.path("kind").asString();
 		return problem.toString().contains(project.name)
-				? OF_LOST_HOST.contains(kind)
-						|| (hasWaited && (!LASTING.contains(kind) || kind.equals("deploy-failed")))
+				? OF_OUTAGES.contains(kind) || (hasWaited && (!LASTING.contains(kind) || kind.equals("deploy-failed")))
 				: kind.startsWith("node-");
 	}
 

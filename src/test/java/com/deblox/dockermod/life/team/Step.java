@@ -96,13 +96,33 @@ record Step(Verb verb, String target, String via, int delay, @Nullable Step over
 		/** The host loses its power for a moment. */
 		RESET,
 
-		CUT, DIE,
+		CUT,
 
-		/** The lost host returns with its disk. */
+		/** Unlike a cut, it can strike a second host. */
+		DIE,
+
+		/** The host that was lost last returns with its disk. */
 		RETURN,
 
-		/** The lost host returns with an empty disk. */
-		WIPE;
+		/** That host returns with an empty disk. */
+		WIPE,
+
+		/** The timer of the host that is cut off starts its hourly backup. */
+		STRAY,
+
+		/** The node stops for a while, and its containers run on. */
+		UPGRADE,
+
+		/** A firewall drops the packets of the spread networks in front of a host. */
+		BLOCK,
+
+		UNBLOCK,
+
+		/** As the first step, it lets the cluster begin with one host. */
+		ALONE,
+
+		/** The other hosts join that one. */
+		GROW;
 
 		boolean isOfHost() {
 			return compareTo(REBOOT) >= 0;

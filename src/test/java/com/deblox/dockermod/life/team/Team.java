@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.life.team.Hosts.Replica;
 import com.deblox.dockermod.life.team.TeamProject.Existence;
 
@@ -186,6 +187,18 @@ final class Team {
 		return result;
 	}
 
+	/** Runs the hourly backup on the host that is cut off, once it knows of that. */
+	void backUpApart(String host) {
+		LabTests.await(120)
+			.until(() -> this.terminal.runOn(host, "nodes")
+				.lines()
+				.filter((line) -> line.contains(" up "))
+				.count() == 1);
+		Instant start = Instant.now();
+		this.terminal.note(this.terminal.runOn(host, "backups run --hourly"));
+		this.backups.read(Ledger.Span.since(start));
+	}
+
 	private Dockermod restore(TeamProject project, LabNode node, Company company) {
 		KnownBackups.Backup backup = this.backups.lastOf(project).findFirst().orElse(null);
 		if (backup == null) {
@@ -248,6 +261,9 @@ final class Team {
 	private Dockermod move(TeamProject project, LabNode node, Company company) {
 		List<String> from = this.hosts.withDataOf(project.name);
 		List<String> others = this.hosts.live().stream().filter((host) -> !from.contains(host)).toList();
+		if (others.isEmpty()) {
+			return NOTHING;
+		}
 		String to = others.contains(node.name()) ? node.name() : others.getFirst();
 		Dockermod result = this.terminal.run(node,
 				"move " + project.options() + " " + to + (from.isEmpty() ? "" : " --from " + from.getFirst()));
@@ -304,7 +320,7 @@ final class Team {
 		return project.isOfUser() ? new LabNode(node.name(), node.uri(), this.userToken) : node;
 	}
 
-	/** What happens beside a step. */
+	/** What happens beside a step. A blocked path counts as a fault of a host. */
 	enum Company {
 
 		NONE, HOST, COMMAND

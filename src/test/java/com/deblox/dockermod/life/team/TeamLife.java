@@ -53,16 +53,22 @@ final class TeamLife {
 		this.terminal = terminal;
 		this.team = new Team(this.hosts, terminal);
 		this.rules = new Rules(this.team, this.hosts, terminal,
-				new RowWriter(this.team.project("site"), this.hosts, terminal),
+				new RowWriter(this.team.project("site"), this.hosts, terminal), new Visitor(this.hosts, terminal),
 				new DueRuns(this.team.project("reports")));
 	}
 
 	/** Returns the first broken rule, with the steps up to it. */
 	Optional<Failure> live(List<Step> steps) {
-		Hosts.renew();
+		if (steps.getFirst().verb() == Verb.ALONE) {
+			this.hosts.beginAlone();
+		}
+		else {
+			Hosts.renew();
+		}
 		MoveLab.withRepository(this.terminal.folder(), "restic init");
-		try (RowWriter client = this.rules.client()) {
+		try (RowWriter client = this.rules.client(); Visitor visitor = this.rules.visitor()) {
 			client.start();
+			visitor.start();
 			for (Step step : steps) {
 				logger.warn("Step {}: {}", ++this.taken, step);
 				play(step);
@@ -119,9 +125,10 @@ final class TeamLife {
 		}
 	}
 
-	private Dockermod take(Step step, Company company) {
+	private Dockermod take(Step step, Company beside) {
+		Company company = this.hosts.isOneBlocked() ? Company.HOST : beside;
 		if (step.verb().isOfHost()) {
-			strike(step);
+			strike(step, company);
 			this.lastMessage = "";
 			return Team.NOTHING;
 		}
@@ -142,19 +149,25 @@ final class TeamLife {
 		return result;
 	}
 
-	private void strike(Step step) {
+	private void strike(Step step, Company company) {
 		switch (step.verb()) {
 			case REBOOT, RESET -> this.hosts.reboot(victimOf(step), step.verb() == Verb.REBOOT);
-			case CUT, DIE -> {
-				if (!this.hosts.isOneLost()) {
-					this.hosts.lose(victimOf(step), step.verb() == Verb.CUT);
-				}
+			case CUT, DIE -> this.hosts.lose(victimOf(step), step.verb() == Verb.CUT);
+			case RETURN,
+					WIPE ->
+				this.hosts.bringBack(step.verb() == Verb.RETURN)
+					.filter(Hosts.Loss::isCut)
+					.ifPresent((loss) -> this.rules.runs().addSplit(loss.host(), Ledger.Span.since(loss.time())));
+			case STRAY -> this.hosts.cutOff().ifPresent(this.team::backUpApart);
+			case UPGRADE -> {
+				String host = victimOf(step);
+				this.hosts.restartNode(host, (company == Company.NONE) ? this.rules.withoutNode(host)
+						: () -> this.terminal.note("the node of " + host + " has stopped"));
 			}
-			default -> {
-				String cutOff = this.hosts.cutOff();
-				this.hosts.bringBack(step.verb() == Verb.RETURN);
-				this.rules.runs().addSplit(cutOff, Ledger.Span.since(this.hosts.lostAt()));
-			}
+			case BLOCK -> this.hosts.block(victimOf(step));
+			case UNBLOCK -> this.hosts.unblock();
+			case GROW -> this.hosts.grow();
+			default -> this.terminal.note("the cluster has the hosts " + this.hosts.live());
 		}
 	}
 
@@ -199,7 +212,10 @@ final class TeamLife {
 	private void fixProblems() {
 		logger.warn("The team fixes what is left");
 		LabNode node = LabTests.node1;
-		if (this.hosts.isOneLost()) {
+		if (this.hosts.isOneBlocked()) {
+			play(Step.parse("unblock"));
+		}
+		while (this.hosts.isOneLost()) {
 			play(Step.parse("return"));
 		}
 		problems("data-lost").map((one) -> one.path("dockerInstance").asString())

@@ -54,7 +54,7 @@ class TeamLifeLabTests {
 	@BeforeAll
 	static void prepare() {
 		assumeTrue(Lab.hasLandlock());
-		Hosts.publishImage();
+		Hosts.publishImages();
 	}
 
 	@AfterAll

@@ -19,7 +19,10 @@ final class TeamProject {
 
 	private static final String FILE_TASK = "task: {image: busybox, profiles: [tasks], volumes: ['data:/d']}";
 
-	/** Each third version of the site also replaces its database. */
+	/**
+	 * Each third version of the site also replaces its database and its pages for
+	 * administrators. Its nginx looks up names only when it reads its configuration.
+	 */
 	private static final Map<String, String> FILES = Map.of("site", """
 			x-client: &client
 			  image: IMAGE
@@ -38,7 +41,23 @@ final class TeamProject {
 			    SERVES
 			    deploy: {replicas: 2}
 			    labels: {version: VERSION, dockermod.failover: 'POLICY'}
+			  admin:
+			    image: busybox
+			    SERVES_ADMIN
+			    labels: {release: THIRD}
+			  proxy:
+			    image: NGINX
+			    restart: unless-stopped
+			    ports: ['PORT:80']
+			    configs: [{source: nginx, target: /etc/nginx/nginx.conf}]
+			    healthcheck: {test: 'true', interval: 4s}
+			    depends_on: [web, admin]
 			  task: {<<: *client, profiles: [tasks]}
+			configs:
+			  nginx:
+			    content: >-
+			      user root; events {} http { access_log off; proxy_connect_timeout 2s; proxy_next_upstream off;
+			      server { location / { proxy_pass http://web/; } location /admin/ { proxy_pass http://admin/; } } }
 			volumes: {data: {}}
 			networks: {default: {labels: {dockermod.placement: spread}}}
 			""", "reports", """
@@ -106,6 +125,9 @@ final class TeamProject {
 	String compose(String version, int number) {
 		return FILES.getOrDefault(this.name, "")
 			.replace("IMAGE", Hosts.POSTGRES)
+			.replace("NGINX", Hosts.NGINX)
+			.replace("PORT", Integer.toString(Visitor.PORT))
+			.replace("SERVES_ADMIN", SERVES.replace("VERSION", Visitor.ADMIN))
 			.replace("SERVES", SERVES)
 			.replace("FILE_TASK", FILE_TASK)
 			.replace("VERSION", version)

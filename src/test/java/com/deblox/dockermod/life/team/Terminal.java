@@ -9,17 +9,20 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.OverlayLab;
 
 /**
  * Runs the two commands, and keeps a transcript. Thread-safe.
  *
- * @param folder has the team's checkouts and its repository of backups
+ * @param folder has the team's checkouts, and the repository of backups that all hosts
+ * share
  */
 record Terminal(Path folder, Path transcript) {
 
@@ -37,8 +40,19 @@ record Terminal(Path folder, Path transcript) {
 
 	/** Runs a command that changes nothing, without a note. */
 	Dockermod look(LabNode node, String line, List<String> further) {
-		return Dockermod.run(node, Map.of("RESTIC_REPOSITORY", this.folder + "/repository", "RESTIC_CACHE_DIR",
-				this.folder + "/cache", "RESTIC_PASSWORD", "test"), words(line, further));
+		return Dockermod.run(node, variables(), words(line, further));
+	}
+
+	/** Runs a command in a shell of a host, and returns its output and its status. */
+	String runOn(String host, String line) {
+		return OverlayLab.onHost(host,
+				variables().entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")) + " dockermod "
+						+ line + " 2>&1; echo status $? of dockermod " + line + " on " + host);
+	}
+
+	private Map<String, String> variables() {
+		return Map.of("RESTIC_REPOSITORY", this.folder + "/repository", "RESTIC_CACHE_DIR", this.folder + "/cache",
+				"RESTIC_PASSWORD", "test");
 	}
 
 	Docker docker(LabNode node, String line) {
