@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.containers;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -56,10 +57,9 @@ public final class ProblemsCommand implements Callable<Integer> {
 		else {
 			Instant now = this.parent.environment().clock().instant();
 			for (JsonNode problem : problems) {
-				listing.row(text(problem, "kind"),
-						problem.path("name").asString(problem.path("project").asString(Listing.NONE)),
-						text(problem, "dockerInstance"), TextFormat.ago(problem.path("since"), now), reasonOf(problem),
-						text(problem, "containerId"), text(problem, "summary"));
+				listing.row(text(problem, "kind"), nameOf(problem), text(problem, "dockerInstance"),
+						TextFormat.ago(problem.path("since"), now), reasonOf(problem), text(problem, "containerId"),
+						text(problem, "summary"));
 			}
 			listing.print(List.of("Kind", "Name", "Node", "Since", "Reason"), this.parent.out());
 		}
@@ -68,6 +68,14 @@ public final class ProblemsCommand implements Callable<Integer> {
 			this.parent.err().printNow("This list is incomplete: there are " + more + " less serious problems");
 		}
 		return (more > 0) ? ExitStatus.PARTIAL : ExitStatus.SUCCESS;
+	}
+
+	private static String nameOf(JsonNode problem) {
+		return Stream.of("name", "project", "site")
+			.filter(problem::has)
+			.map((field) -> text(problem, field))
+			.findFirst()
+			.orElse(Listing.NONE);
 	}
 
 	/** No other command shows the error of a backup that a timer has started. */

@@ -24,6 +24,9 @@ import tools.jackson.databind.JsonNode;
  */
 record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation command) {
 
+	/** The check of doctor that misses a second server for the backups. */
+	private static final String ONE_BACKUP_HOST = "backup-host-lost";
+
 	/** Refuses a new cluster whose name would lead the user's deploys to another one. */
 	void checkContextName() {
 		if (this.plan.goal().preparesOnly() || this.plan.first().facts().isMember()) {
@@ -65,7 +68,8 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 		finally {
 			this.first.run("remove the spread network", List.of("end_trial"));
 		}
-		DoctorReport report = new DoctorReport(doctor.path("findings").valueStream().map(Finding::of).toList());
+		List<Finding> findings = doctor.path("findings").valueStream().map(Finding::of).toList();
+		DoctorReport report = new DoctorReport(findings);
 		report.print(doctor.path("nodes").size(), this.command.out());
 		String dockermod = "dockermod " + connect(servers);
 		if (!failures.isEmpty()) {
@@ -83,6 +87,10 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 			say(this.plan.first().facts().isMember()
 					? "A new server serves no domains: before you point DNS records at it, repeat this command with --ingress."
 					: "For domains with HTTPS, first repeat this command with --ingress.");
+		}
+		if (findings.stream().anyMatch((finding) -> finding.check().equals(ONE_BACKUP_HOST))) {
+			say("Only one of the servers that made backups is left. To have two again, run:");
+			say("  " + dockermod + " backups setup");
 		}
 		return ExitStatus.SUCCESS;
 	}

@@ -53,7 +53,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
-			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK, Kind.SHARED_FOLDER);
+			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK, Kind.PROJECT_SPLIT,
+			Kind.SHARED_FOLDER);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -124,7 +125,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case SHARED_FOLDER -> "folder/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
-			case DATA_LOST, SERVICE_LOST, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST, BACKUP_HOST_LOST ->
+			case DATA_LOST, SERVICE_LOST, PROJECT_SPLIT, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST,
+					BACKUP_HOST_LOST ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			case STALE_PROXY -> "proxy/" + this.containerId;
@@ -174,7 +176,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
 				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
 				(this.restarts > 0) ? this.restarts : null, hasReason ? shownReason : null,
-				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null, project());
+				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null, project(),
+				(OF_DOMAINS.contains(this.kind) && this.kind != Kind.INGRESS_FAILING) ? this.name : null);
 	}
 
 	/**
@@ -190,7 +193,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Shown(String kind, String dockerInstance, String since, String summary, @Nullable String containerId,
 			@Nullable String name, @Nullable String owner, @Nullable Integer restarts, @Nullable String reason,
-			@Nullable String output, @Nullable String project) {
+			@Nullable String output, @Nullable String project, @Nullable String site) {
 	}
 
 	/** The kinds of problems, the most severe first. */
@@ -199,6 +202,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), DUPLICATE_REPLICA("runs a replica twice"),
 
 		DATA_LOST("has lost data with a host"), SERVICE_LOST("has lost a service with a host"),
+		PROJECT_SPLIT("has two homes"),
 
 		NOT_SERVING("does not serve"), ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
 		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),

@@ -54,8 +54,9 @@ public final class ProblemsCheck implements Check {
 	/** People pass this report on, so it has no output, which can hold secrets. */
 	private static Finding describe(Problem problem) {
 		String since = "This began at " + Instant.ofEpochSecond(problem.since()) + ".";
-		return Finding.warning(NAME, problem.node().value(),
-				problem.summary() + (problem.reason().isEmpty() ? "" : ": " + problem.reason()), since, fixOf(problem));
+		return Finding.warning((problem.kind() == Kind.BACKUP_HOST_LOST) ? problem.kind().label() : NAME,
+				problem.node().value(), problem.summary() + (problem.reason().isEmpty() ? "" : ": " + problem.reason()),
+				since, fixOf(problem));
 	}
 
 	private static String fixOf(Problem problem) {

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -66,7 +68,7 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 		return Stream
 			.of(this.nodes.allKnown().stream().flatMap(this::ofUnregistered),
 					this.parts.absent().filter((part) -> !part.name().isEmpty()).flatMap(this::ofAbsent),
-					this.parts.all().flatMap(this::ofReturned))
+					this.parts.all().flatMap(this::ofReturned), this.parts.all().flatMap(this::ofSplit))
 			.flatMap(Function.identity())
 			.toList();
 	}
@@ -125,6 +127,29 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 						+ ", and another host has a restored volume of that name: keep the one with the newer data, and remove the other"));
 		}
 		return describeSetAside(part, host);
+	}
+
+	/**
+	 * After an incomplete recovery, the host returns with the services whose data no
+	 * backup had, and the others run at a new home.
+	 */
+	private Stream<Problem> ofSplit(LostPart part) {
+		NodeName host = this.parts.hostOf(part);
+		if (host == null || part.state() != LostPart.State.RETURNED || part.missing().isEmpty()
+				|| part.containers().stream().noneMatch(LostPart.Container::replaced)) {
+			return Stream.empty();
+		}
+		Set<NodeName> homes = new ProjectHomes(this.nodes, this.containers, this.resources)
+			.ofData(part.project().key());
+		return homes.stream()
+			.filter((other) -> homes.contains(host) && !other.equals(host)
+					&& !part.otherHomes().contains(other.value()))
+			.limit(1)
+			.map((other) -> describe(Problem.Kind.PROJECT_SPLIT, part, host,
+					host + " has returned with " + part.describeMissing() + ", while the rest runs on " + other
+							+ ": run 'dockermod projects remove --on " + host + " " + part.project().asArguments()
+							+ "', take each volume there with 'dockermod move --volume NAME " + other
+							+ "', copy any folder, and deploy again"));
 	}
 
 	private boolean isInUse(String volume, NodeName host) {

@@ -303,6 +303,37 @@ class InstallLabTests {
 						""")));
 	}
 
+	@Test
+	void trafficOutlastsAReloadOfUfwAndAReplacementIsOfferedTheBackups() throws Exception {
+		this.lab.run("servers", "4");
+		Page page = Page.read(Path.of("docs/install.md"));
+		run(page, List.of(fence(2, FUNCTIONS
+				+ """
+						dockermod cluster install --name production root@host-a root@host-b admin@host-c
+						export DOCKER_CONTEXT=production
+						docker network create --label dockermod.placement=spread shop
+						for host in a c; do docker run -d --name web-$host --network shop -e constraint:node==host-$host nginx; done
+						for change in reload '--force disable' '--force enable'; do
+						  ssh admin@host-c sudo ufw $change
+						  docker exec web-a timeout 20 wget -qO- web-c && docker exec web-c timeout 20 wget -qO- web-a || exit 1
+						  report=$(dockermod doctor)
+						  [[ $report != *firewall* && $report != *packets* ]]
+						done
+						for host in a b; do ssh root@host-$host dockermod backups setup /srv/backups; done
+						""")));
+		this.lab.run("debian-off", "debian2");
+		run(page, List.of(fence(2, FUNCTIONS
+				+ """
+						export DOCKER_CONTEXT=production
+						for _ in {1..60}; do ! says host-b=lost dockermod nodes --format '{{.Name}}={{.State}}' || break; sleep 2; done
+						dockermod nodes unregister host-b
+						dockermod cluster remove host-b
+						says 'is ready*To have two again, run:*production backups setup' dockermod cluster install root@host-a root@host-d
+						dockermod --context production backups setup
+						[[ $(dockermod problems) != *backup-host-lost* ]]
+						""")));
+	}
+
 	private static void follow(String name, String before, String after) throws Exception {
 		follow(Page.read(Path.of("docs", name)), before, after);
 	}

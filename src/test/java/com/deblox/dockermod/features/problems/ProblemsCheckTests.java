@@ -40,6 +40,20 @@ class ProblemsCheckTests {
 	}
 
 	@Test
+	void runWhenOneBackupServerIsLeftNamesTheCheckThatTheInstallerReads() {
+		assertThat(check(List.of(Problem.of(Kind.BACKUP_HOST_LOST, NODE, Instant.EPOCH, "")))).map(Finding::check)
+			.containsExactly("backup-host-lost");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "DOMAIN_UNREACHABLE, shop.example.com", "CERTIFICATE_NEEDED, shop.example.com", "INGRESS_FAILING,",
+			"DEPLOY_FAILED," })
+	void shownToNamesTheSiteOfItsProblems(Kind kind, @Nullable String site) {
+		assertThat(Problem.of(kind, NODE, "shop.example.com", "", Instant.EPOCH, "", "").shownTo(mock()).site())
+			.isEqualTo(site);
+	}
+
+	@Test
 	void runWhenThereAreManyListsTheMostSeriousAndCountsAll() {
 		List<Problem> all = new ArrayList<>(Collections.nCopies(50, Problem.of(Kind.FAILED, NODE, Instant.EPOCH, "")));
 		all.add(Problem.of(Kind.DISK_FULL, NODE, Instant.EPOCH, ""));

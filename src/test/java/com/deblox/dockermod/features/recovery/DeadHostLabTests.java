@@ -311,10 +311,34 @@ class DeadHostLabTests extends LabTests {
 			.doesNotContain("are back");
 		MoveLab.onDaemon("node2", "run --rm -v pinned_data:/d busybox sh -c", "echo later >>/d/rows");
 		MoveLab.onDaemon("node2", "rm -f seen unseen");
-		assertThat(run(0, "nodes recover node3 --yes")).contains("are back");
+		assertThat(run(0, "nodes recover node3 --yes")).contains("are back").doesNotContain("different times");
 		assertThat(MoveLab.onDaemon("node2", "exec pinned-db-1 cat /d/rows").lines()).containsExactly("rows", "later");
 		DeployLab.docker("stop", "pinned-db-1");
 		assertThat(run(0, "nodes recover node3 --yes")).doesNotContain("Restoring");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void returnAfterAnIncompleteRecoveryIsAProblemWhoseRemedyJoinsBothHomes() throws IOException {
+		String file = "services: {db: {IDLE, volumes: ['data:/d']}%s}\nvolumes: {data: {}, files: {}}";
+		deploy(node1, "notes", "node3", file.formatted(""));
+		run(0, "backups run");
+		DeployLab notes = deploy(node1, "notes", "node3", file.formatted(", store: {IDLE, volumes: ['files:/d']}"));
+		sh("notes-store-1", "echo only >/d/rows");
+		lose("kill-host");
+		assertThat(run(4, "nodes recover node3 --successor node2 --yes")).contains("lacks the volume notes_files");
+		sh("notes-db-1", "echo newer >/d/rows");
+		repair();
+
+		await(90).untilAsserted(() -> assertThat(problems("project-split")).contains("the volume notes_files",
+				"'dockermod projects remove --on node3 notes'", "move --volume NAME node2"));
+		run(0, "projects remove --on node3 notes");
+		run(0, "move --volume notes_files node2");
+		assertThat(notes.deploy("--from-checkout", "--pull", "never")).contains("on node2");
+		assertThat(sh("notes-store-1", "cat /d/rows")).isEqualTo("only");
+		assertThat(sh("notes-db-1", "cat /d/rows")).isEqualTo("newer");
+		await(60).untilAsserted(() -> assertThat(problems("project-split|data-lost")).isEmpty());
+		assertThat(run(0, "projects")).containsOnlyOnce("notes");
 	}
 
 	private void lose(String verb) {

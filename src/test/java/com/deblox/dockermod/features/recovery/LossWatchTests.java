@@ -221,6 +221,23 @@ class LossWatchTests {
 	}
 
 	@Test
+	void hostThatReturnsWithWhatNoBackupHadIsASecondHomeAndAProblemUntilThatHasMoved() {
+		this.scene.unregister();
+		this.scene.parts.restored(SHOP, A, true, (data) -> false);
+		this.scene.replica("web-1", "a", "a");
+		this.scene.bringBack();
+		this.scene.containers.remove(LossScene.id("web-2", "c"));
+		this.scene.parts.observe(this.scene.part(), this.scene.part().in(LostPart.State.RETURNED));
+		assertThat(this.scene.problems.problems()).singleElement()
+			.extracting(Problem::reason)
+			.asString()
+			.contains("c has returned with the volume shop_data, while the rest runs on a");
+		this.scene.containers.remove(LossScene.id("db-1", "c"));
+		this.scene.resources.removeVolume("shop_data", LossScene.C);
+		assertThat(this.scene.problems.problems()).isEmpty();
+	}
+
+	@Test
 	void restoredVolumeBesideOneThatIsStillInUseIsAProblemUntilEitherIsGone() {
 		this.scene.unregister();
 		this.scene.volume("a");

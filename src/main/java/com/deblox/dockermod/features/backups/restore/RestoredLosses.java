@@ -43,7 +43,7 @@ public record RestoredLosses(LostParts parts) {
 			throw RestoreRefusals.because("a living host has " + String.join(", ", isLost.get(true))
 					+ " in the place of the lost data: remove that if nobody needs it, or let 'dockermod backups restore --replace' set it aside");
 		}
-		if (isLost.containsKey(false)) {
+		if (isLost.containsKey(false) && treesOf(run).anyMatch((one) -> plan.isWritten(one.getValue()))) {
 			run.report()
 				.warn("The living hosts keep today's " + String.join(", ", isLost.get(false))
 						+ ", so the project's data is from different times.");
