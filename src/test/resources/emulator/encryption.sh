@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests the encryption of networks that span hosts, on two real nodes and a kernel with WireGuard. It runs only by hand, and needs
-# about 15 minutes. On a busy machine, a request can exceed the deadline of a node, and the test then fails with "No answer".
+# about 20 minutes. On a busy machine, a request can exceed the deadline of a node, and the test then fails with "No answer".
 # The emulator has no network, so the packages and the jar must exist before:
 #
 #   apt-get install --no-install-recommends tcpdump wireguard-tools
@@ -32,6 +32,9 @@ main() {
   start_containers
   containers_reach_each_other
   doctor_names_the_rules_of_the_tunnel
+  closed_port_is_a_problem
+  smaller_mtu_is_a_problem
+  names_outlast_all_nodes
   traffic_outlasts_a_node
   lost_tunnel_gets_a_new_key
   wire_shows_no_plain_text
@@ -114,6 +117,32 @@ END
   expect "the shipped rules are enough" both_fetch
   expect "doctor misses no rule then" doctor_finds_no_closed_port
   on node2 nft delete table inet closed
+}
+
+closed_port_is_a_problem() {
+  expect "a working tunnel is no problem" has_no_broken_path
+  on node2 iptables-nft -I INPUT -p udp --dport 5702 -j DROP
+  expect "a closed port 5702 is a problem" problems_say 'path-broken*5702'
+  on node2 iptables-nft -D INPUT -p udp --dport 5702 -j DROP
+  expect "that problem ends by itself" has_no_broken_path
+}
+
+# The link drops what a link with an MTU of 1400 would, but only of the tunnel, so the connections of the nodes stay.
+smaller_mtu_is_a_problem() {
+  local rule=(PREROUTING -t raw -p udp --dport 5702 -m length --length 1401: -j DROP)
+  on node2 iptables-nft -I "${rule[@]}"
+  expect "a narrow path is a problem that names a smaller MTU" problems_say 'path-broken*large answers hang*the value 1[0-3][0-9][0-9] '
+  on node2 iptables-nft -D "${rule[@]}"
+  expect "that problem ends by itself" has_no_broken_path
+}
+
+names_outlast_all_nodes() {
+  cluster kill node1
+  cluster kill node2
+  check "traffic and names go on without any node" both_fetch
+  cluster start node1 --no-wait
+  cluster start node2 --no-wait
+  await_nodes
 }
 
 traffic_outlasts_a_node() {
@@ -256,6 +285,20 @@ both_fetch() {
 
 doctor() {
   ask --max-time 60 --header "@$HEADER_FILE" "$(node_url node1)/cluster/doctor"
+}
+
+problems() {
+  ask --max-time 60 --header "@$HEADER_FILE" "$(node_url node1)/cluster/problems"
+}
+
+problems_say() {
+  # shellcheck disable=SC2053 # it is a pattern
+  [[ $(problems) == *$1* ]]
+}
+
+has_no_broken_path() {
+  local list
+  list=$(problems) && [[ $list != *path-broken* ]]
 }
 
 doctor_says() {
