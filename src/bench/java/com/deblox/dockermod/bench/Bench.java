@@ -38,12 +38,13 @@ final class Bench {
 			ProcessMeasurements.imageSize(), FailureMeasurements.killedNode(), FailureMeasurements.hungNode(),
 			FailureMeasurements.cutNode(), FailureMeasurements.deadHost(), FailureMeasurements.engine(),
 			NetworkMeasurements.speed(), NetworkMeasurements.names(), NetworkMeasurements.outages(),
-			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
-			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), DeployWaitMeasurements.chain(),
-			DeployWaitMeasurements.downtime(), IngressMeasurement.create(), BuildMeasurement.create(),
-			BackupMeasurement.create(), BackupGrowthMeasurement.create(), BackupHoursMeasurement.create(),
-			FailoverMeasurement.create(), WeightMeasurement.create(), DeployImageMeasurement.create("classic", "plain"),
+			IdleNetworkMeasurement.create(), UpgradeMeasurement.create(), LargeMap.create(),
+			InspectMeasurements.metricsCost(), WebUiMeasurements.create(), MoveMeasurement.create(),
+			DeployMeasurement.create(), DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(),
+			DeployWaitMeasurements.chain(), DeployWaitMeasurements.downtime(), IngressMeasurement.create(),
+			BuildMeasurement.create(), BackupMeasurement.create(), BackupGrowthMeasurement.create(),
+			BackupHoursMeasurement.create(), FailoverMeasurement.create(), WeightMeasurement.create(),
+			DeployImageMeasurement.create("classic", "plain"),
 			DeployImageMeasurement.create("containerd", "containerd-store"));
 
 	private Bench() {

@@ -1,7 +1,9 @@
 package com.deblox.dockermod.bench;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hosts of {@code script/cluster}.
@@ -62,6 +66,12 @@ final class BenchLab {
 
 	LinuxProcess nodeProcess(BenchHost host) throws IOException {
 		return new LinuxProcess(Long.parseLong(value("NODE_PIDS", host)));
+	}
+
+	/** Returns {@code null} for a build or a host without a name server. */
+	@Nullable LinuxProcess nameServerProcess(BenchHost host) throws IOException {
+		Path file = Path.of(URI.create(engineSocket(host)).getPath()).resolveSibling("names/process");
+		return Files.exists(file) ? new LinuxProcess(Long.parseLong(Files.readAllLines(file).getFirst())) : null;
 	}
 
 	LinuxProcess engineProcess(BenchHost host) throws IOException {

@@ -16,7 +16,15 @@ record LinuxProcess(long pid) {
 
 	private static final int SYSTEM_TIME_AFTER_NAME = 12;
 
+	private static final int USER_TIME_OF_CHILDREN_AFTER_NAME = 13;
+
+	private static final int SYSTEM_TIME_OF_CHILDREN_AFTER_NAME = 14;
+
 	private static final int START_TIME_AFTER_NAME = 19;
+
+	private static final int RECEIVED_BYTES = 1;
+
+	private static final int SENT_BYTES = 9;
 
 	/** The clock ticks per second in {@code /proc}, the same on every Linux. */
 	private static final double TICKS = 100;
@@ -30,6 +38,22 @@ record LinuxProcess(long pid) {
 	/** The CPU time of all threads since the start of the process. */
 	double cpuSeconds() throws IOException {
 		return seconds(USER_TIME_AFTER_NAME) + seconds(SYSTEM_TIME_AFTER_NAME);
+	}
+
+	/** The CPU time of the programs that it has run, and that have ended. */
+	double cpuSecondsOfChildren() throws IOException {
+		return seconds(USER_TIME_OF_CHILDREN_AFTER_NAME) + seconds(SYSTEM_TIME_OF_CHILDREN_AFTER_NAME);
+	}
+
+	/** The bytes that a link in its network namespace has received and sent. */
+	long bytesOf(String link) throws IOException {
+		for (String line : read("net/dev").lines().toList()) {
+			String[] fields = line.strip().split("[: ]+", -1);
+			if (fields[0].equals(link)) {
+				return Long.parseLong(fields[RECEIVED_BYTES]) + Long.parseLong(fields[SENT_BYTES]);
+			}
+		}
+		throw new IOException("Process " + this.pid + " has no link " + link);
 	}
 
 	private double seconds(int field) throws IOException {

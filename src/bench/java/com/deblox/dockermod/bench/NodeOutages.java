@@ -1,10 +1,7 @@
 package com.deblox.dockermod.bench;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -62,9 +59,8 @@ final class NodeOutages {
 
 	/** Returns 0 for a build without a name server. */
 	double nameServerMegabytes() throws IOException {
-		Path file = Path.of(URI.create(this.lab.engineSocket(this.host)).getPath()).resolveSibling("names/process");
-		return Files.exists(file)
-				? new LinuxProcess(Long.parseLong(Files.readAllLines(file).getFirst())).anonymousMegabytes() : 0;
+		LinuxProcess server = this.lab.nameServerProcess(this.host);
+		return (server != null) ? server.anonymousMegabytes() : 0;
 	}
 
 	/**
