@@ -173,8 +173,9 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 	}
 
 	private Stream<String> ownName(String name, RequestContext context) {
-		return Stream.ofNullable(this.names.find(name, context.caller()))
-			.filter((full) -> context.caller().isAdmin() || ImageReference.isPrivate(full));
+		String full = this.names.find(name, context.caller());
+		return (full != null && (context.caller().isAdmin() || ImageReference.isPrivate(full))) ? Stream.of(full)
+				: Stream.empty();
 	}
 
 	/**

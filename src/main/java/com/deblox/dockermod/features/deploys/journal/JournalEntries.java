@@ -67,9 +67,10 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.getOrDefault(service, run.model())
 			.entry("services", service)
 			.at("/build/tags");
-		return Stream.ofNullable(run.plan().images().get(service))
-			.flatMap((image) -> Stream.concat(Stream.of(image), tags.valueStream().map(ComposeText::of))
-				.flatMap((name) -> this.images.describeBuilt(name, run.plan().goal().exactName(image), run.context())));
+		String image = run.plan().images().get(service);
+		return (image == null) ? Stream.empty() : Stream
+			.concat(Stream.of(image), tags.valueStream().map(ComposeText::of))
+			.flatMap((name) -> this.images.describeBuilt(name, run.plan().goal().exactName(image), run.context()));
 	}
 
 	/**
