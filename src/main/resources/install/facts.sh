@@ -145,7 +145,7 @@ package_facts() {
   done
   # For a mirror that does not answer, apt only warns.
   quote apt-error "$answer"
-  for package in docker.io docker-cli docker-buildx docker-compose-plugin docker-compose-v2 docker-compose $(missing_tools); do
+  for package in docker.io docker-cli docker-buildx docker-compose-plugin docker-compose-v2 docker-compose git openssh-client $(missing_tools); do
     [ -z "$(version_of "$package")" ] || continue
     if touches_docker "$package"; then
       echo "restarts-docker=$package"

@@ -29,6 +29,7 @@
   import { route } from '../shared/route.svelte';
   import Tabs from '../shared/Tabs.svelte';
   import Warning from '../shared/Warning.svelte';
+  import Branch from './Branch.svelte';
   import Facts from './Facts.svelte';
   import History from './History.svelte';
   import Hosts from './Hosts.svelte';
@@ -151,6 +152,7 @@
     <History {project} onstarted={started} />
   {:else}
     {#if owner && node.may('create')}<Warning tone="info" text="Only {owner} can open the files and the history of this project here. An administrator uses the dockermod command with --owner." />{/if}
+    {#if found && node.may('create')}<Branch {name} owner={owner ?? ''} />{/if}
     {#each away as { host, total } (host.dockerInstance)}
       <Away {host} tone="bad" effect="and has {count(total, 'container')} of this project">
         <p>Bring <a href="/ui/nodes/{host.dockerInstance}">{host.dockerInstance}</a> back. If the project's networks are spread, a deploy replaces its replicas on the other hosts, except those with data there.</p>

@@ -41,6 +41,7 @@ import com.deblox.dockermod.cli.nodes.RebalanceCommand;
 import com.deblox.dockermod.cli.nodes.RecoverCommand;
 import com.deblox.dockermod.cli.nodes.UnregisterCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
+import com.deblox.dockermod.cli.projects.GitCommand;
 import com.deblox.dockermod.cli.projects.HistoryCommand;
 import com.deblox.dockermod.cli.projects.ProjectsCommand;
 import com.deblox.dockermod.cli.projects.RestartCommand;
@@ -73,6 +74,10 @@ final class Subcommands {
 			Subcommand.of("history", "List the deploys", HistoryCommand::new, Trait.LS),
 			Subcommand.of("rollback", "Return a project to an earlier deploy", RollbackCommand::new, Trait.CHANGE)
 				.exceptWith("--list", "--show"),
+			Subcommand.of("git", "Deploy each push to a branch", GitCommand::new, Trait.LS),
+			Subcommand.member("git check", Trait.CHANGE), Subcommand.member("git connect", Trait.CHANGE),
+			Subcommand.member("git disconnect", Trait.CHANGE), Subcommand.member("git pause", Trait.CHANGE),
+			Subcommand.member("git resume", Trait.CHANGE),
 			Subcommand.of("secret", "Keep the passwords of projects in the cluster", SecretCommand::new),
 			Subcommand.member("secret remove", Trait.CHANGE), Subcommand.member("secret set", Trait.CHANGE));
 

@@ -124,8 +124,8 @@ class DryRunTests {
 			.containsExactlyInAnyOrder("ps", "problems", "backups", "backups secret", "backups verify", "projects",
 					"projects list", "logs", "events", "nodes", "cluster", "cluster invite", "doctor", "token",
 					"token list", "registry", "registry list", "secret", "secret list", "secret export", "limits",
-					"audit", "status", "history", "certificates", "certificates cluster-ca", "download", "ingress",
-					"domains", "domains grants", "domains logs", "certificates domains-ca", "help", "manual",
+					"audit", "git", "status", "history", "certificates", "certificates cluster-ca", "download",
+					"ingress", "domains", "domains grants", "domains logs", "certificates domains-ca", "help", "manual",
 					"completion", "version");
 	}
 

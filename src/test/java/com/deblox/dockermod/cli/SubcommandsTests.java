@@ -63,6 +63,12 @@ class SubcommandsTests {
 			drain: change unless --dry-run
 			events:
 			failover: change with --force --forget
+			git check: change unless --dry-run
+			git connect: change unless --dry-run
+			git disconnect: change unless --dry-run
+			git pause: change unless --dry-run
+			git resume: change unless --dry-run
+			git: ls
 			help:
 			history: ls
 			ingress add-certificate: change unless --dry-run

@@ -28,6 +28,7 @@ import com.deblox.dockermod.features.builds.BuildsFilter;
 import com.deblox.dockermod.features.deploys.ComposeFilter;
 import com.deblox.dockermod.features.failover.FailoverFilter;
 import com.deblox.dockermod.features.files.FilesFilter;
+import com.deblox.dockermod.features.git.GitFilter;
 import com.deblox.dockermod.features.history.HistoryFilter;
 import com.deblox.dockermod.features.ingress.IngressFilter;
 import com.deblox.dockermod.features.ingress.LabelWarnings;
@@ -68,6 +69,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param moves runs moves for administrators, and freezes the containers that move
  * @param compose runs compose, whose requests come back with the rights of its user
  * @param snapshots stores and sends the blobs of deployed files
+ * @param git checks the branches of this host's projects
  * @param recreation replaces a container. The requests that it sends pass the others
  * @param files lists, reads and writes files. Its requests pass the others, too
  * @param builds runs the builds of users in builders of their own
@@ -104,7 +106,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  */
 record HostFilters(LeaseFilter leases, MemberViews members, Departures departures, AuditFilter audit,
 		HistoryFilter history, KeptLogFilter keptLogs, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
-		SnapshotFilter snapshots, RecreationFilter recreation, FilesFilter files, BuildsFilter builds,
+		SnapshotFilter snapshots, GitFilter git, RecreationFilter recreation, FilesFilter files, BuildsFilter builds,
 		IndexFilter index, LabelWarnings labels, IngressFilter ingress, RightsFilter rights, LimitsFilter limits,
 		HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records,
 		EarlyCheckFilter earlyChecks, LogKeeper logKeeper, LogSearchFilter logSearch, StatsFilter stats,
@@ -115,11 +117,12 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.keptLogs,
-				this.backups, this.moves, this.compose, this.snapshots, this.recreation, this.files, this.builds,
-				this.index, this.labels, this.ingress, this.rights, this.limits, this.homes, this.failoverFilter,
-				this.fileSupply, this.records, this.earlyChecks, this.logKeeper, this.logSearch, this.stats,
-				this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes, this.containerPrunes,
-				this.volumePrunes, this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
+				this.backups, this.moves, this.compose, this.snapshots, this.git, this.recreation, this.files,
+				this.builds, this.index, this.labels, this.ingress, this.rights, this.limits, this.homes,
+				this.failoverFilter, this.fileSupply, this.records, this.earlyChecks, this.logKeeper, this.logSearch,
+				this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
+				this.containerPrunes, this.volumePrunes, this.imageIds, this.imageExports, this.networkIds,
+				this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -19,6 +19,7 @@ import com.deblox.dockermod.cli.connection.NodeOptions;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.projects.GitCommand;
 import com.deblox.dockermod.cli.projects.ListedProjects;
 import com.deblox.dockermod.server.security.SignedTokens;
 import com.deblox.dockermod.server.security.TokenText;
@@ -149,6 +150,7 @@ public final class TokenCommand implements Runnable {
 		try {
 			new ListedProjects(this.parent.node().get(ListedProjects.PATH)).describeJobsOf(idOrName.split(":", 2)[0])
 				.forEach(this.parent.err()::printNow);
+			GitCommand.describeOf(idOrName.split(":", 2)[0], this.parent).forEach(this.parent.err()::printNow);
 		}
 		catch (CommandException ex) {
 			// an administrator can have revoked the token of this very command

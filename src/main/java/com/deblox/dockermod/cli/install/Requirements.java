@@ -25,7 +25,7 @@ record Requirements(Facts server) {
 			packages.addAll(List.of("docker.io", "docker-cli", "docker-buildx", "apparmor"));
 		}
 		findComposePackage().ifPresent(packages::add);
-		packages.addAll(List.of("ca-certificates", "iptables", "zstd", "sqlite3", "restic"));
+		packages.addAll(List.of("ca-certificates", "iptables", "zstd", "sqlite3", "restic", "git", "openssh-client"));
 		packages.addAll(this.server.all("lacks"));
 		return packages.stream().distinct().filter((name) -> this.server.has("offer." + name)).toList();
 	}

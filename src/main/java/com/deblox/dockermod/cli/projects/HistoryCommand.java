@@ -48,16 +48,18 @@ public final class HistoryCommand implements Runnable {
 			throw new CommandException(ExitStatus.USAGE,
 					"--quiet and --format have an effect only on the list: leave them out");
 		}
-		JsonNode deploys = this.project.open(this.parent, null).history(this.node, this.number);
+		ProjectRun run = this.project.open(this.parent, null);
+		JsonNode deploys = run.history(this.node, this.number);
 		if (this.number != null) {
 			show(deploys, this.number, this.parent);
 		}
 		else {
-			print(deploys, this.output, this.parent);
+			print(deploys, this.output, run);
 		}
 	}
 
-	static void print(JsonNode deploys, ListOptions output, Invocation command) {
+	static void print(JsonNode deploys, ListOptions output, ProjectRun run) {
+		Invocation command = run.command();
 		Listing listing = output.listing(false, "Number",
 				List.of("Number", "Deployed", "By", "Images", "Note", "Commit", "Changes"));
 		Instant now = command.environment().clock().instant();
@@ -67,6 +69,11 @@ public final class HistoryCommand implements Runnable {
 					String.join("; ", changes(deploy)));
 		}
 		listing.print(command.out());
+		// scripts read the list
+		if (!output.isSet()) {
+			GitCommand.describe(command, run::mayMean, command.err()::printNow)
+				.ifPresent((branch) -> command.err().printNow("It follows the branch " + branch));
+		}
 	}
 
 	private static String note(JsonNode deploy) {

@@ -62,6 +62,8 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 			out.print("Failed:  " + describe(deploys.path(0)) + ". 'dockermod history "
 					+ text(deploys.path(0), "number") + "' says why");
 		}
+		GitCommand.describe(this.command, runOf(listed)::mayMean, this.missing)
+			.ifPresent((branch) -> out.print("Branch:  " + branch));
 		out.print("Backup:  " + outcome(listed.path("backup"), "completed"));
 		if (listed.at("/backup/restore").isObject()) {
 			out.print("Restore: " + outcome(listed.at("/backup/restore"), "worked")

@@ -50,6 +50,11 @@ public record ProjectRun(Invocation command, String name, @Nullable String owner
 		return new ProjectRun(this.command, this.name, this.owner, turn);
 	}
 
+	/** Whether a project has this name, and the owner if the user has named one. */
+	boolean mayMean(ProjectName project) {
+		return project.name().equals(this.name) && (this.owner == null || this.owner.equals(project.owner()));
+	}
+
 	DockerPath path(String verb, @Nullable String node) {
 		return forOwner(DockerPath.of("cluster", "projects", this.name, verb).with("node", node));
 	}

@@ -88,7 +88,7 @@ public final class RollbackCommand implements Callable<Integer> {
 			return ExitStatus.SUCCESS;
 		}
 		if (this.list) {
-			HistoryCommand.print(run.history(this.node, null), this.output, this.parent);
+			HistoryCommand.print(run.history(this.node, null), this.output, run);
 			return ExitStatus.SUCCESS;
 		}
 		return this.dryRun ? rollBack(run) : this.turn.during(run, this.node, true, this::rollBack);

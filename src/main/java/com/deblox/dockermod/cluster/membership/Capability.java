@@ -26,7 +26,10 @@ public enum Capability {
 	/**
 	 * It reads sites with wildcards, and renews certificates through the DNS challenge.
 	 */
-	WILDCARDS;
+	WILDCARDS,
+
+	/** It follows branches, and knows the problems of those and of tokens. */
+	GIT;
 
 	static final Set<Capability> ALL = Set.of(values());
 

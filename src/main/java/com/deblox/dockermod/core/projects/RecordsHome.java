@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -29,6 +30,18 @@ public record RecordsHome(ProjectDirectory directory, StoredProjects stored, Con
 	/** Finds the transfer that a project is due for. */
 	public Optional<Transfer> find(ProjectName project) {
 		return decide(factsOf(project, null, null));
+	}
+
+	/**
+	 * Whether the home with these records may act for the project by itself, as by
+	 * starting its jobs.
+	 * @param ofContainers the homes of its containers. A label can give these to another
+	 * owner
+	 */
+	public boolean isAtHome(ProjectId project, Supplier<List<String>> ofContainers) {
+		// on their way, the records can be at both homes
+		return find(project.projectName()).filter((due) -> List.of(due.from(), due.to()).contains(project)).isEmpty()
+				&& (ofContainers.get().contains(project.node()) || !this.directory.get(project).isLeft());
 	}
 
 	/** As {@link #find}, when a client is about to deploy the project at a home. */

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -73,6 +74,9 @@ public final class IssuedTokens implements TokenRegister {
 	private final Set<String> underRecord = ConcurrentHashMap.newKeySet();
 
 	private final AtomicBoolean savePending = new AtomicBoolean();
+
+	private volatile Consumer<SignedToken> onUse = (token) -> {
+	};
 
 	IssuedTokens(SignedTokens signer, MirroredMap<TokenRecord> records, WriteBarrier barrier, RevocationFile file,
 			Clock clock) {
@@ -261,6 +265,11 @@ public final class IssuedTokens implements TokenRegister {
 		return one.isAfter(other) ? one : other;
 	}
 
+	/** Sets what learns of each admitted token. It must not block. */
+	public void onUse(Consumer<SignedToken> listener) {
+		this.onUse = listener;
+	}
+
 	@Override
 	public boolean admits(SignedToken token) {
 		TokenRecord all = this.revoked.get(token.caller().name());
@@ -272,6 +281,7 @@ public final class IssuedTokens implements TokenRegister {
 		if ((known == null || isRenewed(known, token)) && !token.isOfSignIn() && this.underRecord.add(token.id())) {
 			Thread.ofVirtual().name("record-token").start(() -> record(token));
 		}
+		this.onUse.accept(token);
 		return true;
 	}
 

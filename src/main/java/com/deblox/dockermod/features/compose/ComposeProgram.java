@@ -140,7 +140,7 @@ public final class ComposeProgram {
 	 * Searches for the program each time, so that an installation needs no restart of the
 	 * node.
 	 */
-	private String find() {
+	public String find() {
 		return ((this.configured != null) ? Stream.of(this.configured)
 				: PLUGIN_FOLDERS.stream().map((folder) -> folder + "/docker/cli-plugins/docker-compose"))
 			.filter((file) -> Files.isExecutable(Path.of(file)))

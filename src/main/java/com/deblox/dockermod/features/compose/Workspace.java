@@ -39,7 +39,7 @@ public final class Workspace implements AutoCloseable {
 		return this.root;
 	}
 
-	Path socket() {
+	public Path socket() {
 		return this.root.resolve("docker.sock");
 	}
 

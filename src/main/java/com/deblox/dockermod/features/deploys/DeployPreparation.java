@@ -1,8 +1,12 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
+import java.util.Objects;
 
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
+import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.journal.JournalEntries;
 import com.deblox.dockermod.features.deploys.journal.JournalWriter;
@@ -14,7 +18,7 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 
 /** The first phases of a deploy and of a restore. A refusal in them needs no rollback. */
 record DeployPreparation(DeployHolds holds, ComposeRuns runs, DeployChecks checks, DeployEndings endings,
-		JournalEntries entries, DeployedFiles files) {
+		JournalEntries entries, DeployedFiles files, ProjectChanges changes) {
 
 	/** Keeps other changes away from the project, until the run ends or is given up. */
 	ComposeRuns.Slot hold(DeployCall call) {
@@ -33,7 +37,23 @@ record DeployPreparation(DeployHolds holds, ComposeRuns runs, DeployChecks check
 
 	/** Returns the journal of a run, which has no entry yet. */
 	JournalWriter journalOf(DeployCall call, DeployRun run) {
-		return this.entries.writerFor(run, this.files.describe(run.plan(), run.context()), call.author());
+		JournalWriter journal = this.entries.writerFor(run, this.files.describe(run.plan(), run.context()),
+				call.author());
+		if (!(call.source() instanceof DeployCall.Current)) {
+			Caller caller = call.context().caller();
+			this.changes.begins(
+					new ProjectChanges.Change(call.project(), kindOf(call), caller,
+							Objects.requireNonNullElse(call.author(), caller.name()), run.request().extras().commit()),
+					run.progress()::print);
+		}
+		return journal;
+	}
+
+	private static ProjectChanges.Kind kindOf(DeployCall call) {
+		if (call.source() instanceof DeployCall.Given) {
+			return ProjectChanges.Kind.RESTORE;
+		}
+		return (call.kind() == ProjectChange.Kind.ROLLBACK) ? ProjectChanges.Kind.ROLLBACK : ProjectChanges.Kind.DEPLOY;
 	}
 
 }

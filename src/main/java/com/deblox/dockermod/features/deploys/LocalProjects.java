@@ -38,6 +38,7 @@ import com.deblox.dockermod.features.deploys.checks.DraftChecker;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
@@ -53,7 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose, DeployHolds holds,
 		ProjectContainers containers, ProjectPlaces places, ProjectFiles files, FileVolumes volumes,
-		DeployHistory history, LostParts losses) {
+		DeployHistory history, LostParts losses, ProjectChanges changes) {
 
 	OpenedProject open(ProjectId project, List<String> moreFiles, RequestContext context) {
 		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
@@ -107,7 +108,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		try (ComposeRuns.Slot slot = this.runs.reserve(project, context,
 				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context))) {
 			slot.start(() -> {
-				endSchedules(project);
+				endAutomation(project, context, slot.output());
 				remove(project, List.of(), context, slot.output());
 				keepRemoved(project);
 			});
@@ -137,7 +138,10 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		return new Removal(project.node(), this.places.names(project, context.caller()));
 	}
 
-	void endSchedules(ProjectId project) {
+	/** Ends what would bring containers back: the schedules, and a followed branch. */
+	void endAutomation(ProjectId project, RequestContext context, RunOutput progress) {
+		this.changes.begins(new ProjectChanges.Change(project, ProjectChanges.Kind.REMOVAL, context.caller(),
+				context.caller().name(), ""), progress::print);
 		this.history.endSchedules(project);
 	}
 

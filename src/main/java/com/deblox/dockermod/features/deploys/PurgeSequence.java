@@ -61,7 +61,7 @@ record PurgeSequence(PurgePlanner planner, LocalProjects projects, ProjectPlaces
 
 	private void remove(PurgePlan plan, RequestContext context, RunOutput progress) {
 		try {
-			plan.records().forEach(this.projects::endSchedules);
+			plan.records().forEach((home) -> this.projects.endAutomation(home, context, progress));
 			this.projects.remove(plan.project(), plan.kept(Kind.NETWORK).map(PurgePlan.Item::name).toList(), context,
 					progress);
 			plan.records().forEach(this.projects::keepRemoved);

@@ -104,7 +104,8 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 		start(this, work, spec);
 	}
 
-	private static HelperContainer start(HelperContainer helper, String work, ObjectNode spec) {
+	/** Starts a helper with a spec of its own, which begins as {@link #idleContainer}. */
+	public static HelperContainer start(HelperContainer helper, String work, ObjectNode spec) {
 		// the empty owner lets the helper mount the volumes of users
 		spec.put("WorkingDir", ROOT).withObjectProperty("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
 		spec.withObjectProperty("HostConfig").withArrayProperty("SecurityOpt").add("label=disable");

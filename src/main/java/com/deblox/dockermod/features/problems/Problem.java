@@ -54,7 +54,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
 			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK, Kind.PROJECT_SPLIT,
-			Kind.SHARED_FOLDER);
+			Kind.SHARED_FOLDER, Kind.GIT_FAILED);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -126,8 +126,9 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case SHARED_FOLDER -> "folder/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
 			case DATA_LOST, SERVICE_LOST, PROJECT_SPLIT, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST,
-					BACKUP_HOST_LOST ->
+					BACKUP_HOST_LOST, GIT_FAILED ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
+			case TOKEN_EXPIRING -> "token/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			case STALE_PROXY -> "proxy/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
@@ -141,7 +142,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	/** Whether each client may know of it, whoever its owner is. */
 	boolean isPublic() {
-		return !isOfContainer() && !OF_PROJECTS.contains(this.kind) && !OF_DOMAINS.contains(this.kind);
+		return !isOfContainer() && !OF_PROJECTS.contains(this.kind) && !OF_DOMAINS.contains(this.kind)
+				&& this.kind != Kind.TOKEN_EXPIRING;
 	}
 
 	String statement() {
@@ -214,14 +216,17 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DOMAIN_UNREACHABLE("misses requests"), STALE_PROXY("sends requests to old addresses"),
 		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
 		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
-		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
-		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
+		DEPLOY_FAILED("has a failed deploy"), GIT_FAILED("does not get the commits of its branch"),
+		BACKUP_FAILED("has a failed backup"), BACKUP_OVERDUE("has no recent backup"),
+		RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 
 		SHARED_FOLDER("shares a folder with another project"), JOB_FAILED("has a scheduled job that has not succeeded"),
 		BACKUP_HOST_LOST("is the only server that still makes backups"),
-		BACKUP_AT_RISK("would lose its backups with its host"), NOT_SPREAD("has all replicas of a service on one host");
+		BACKUP_AT_RISK("would lose its backups with its host"), NOT_SPREAD("has all replicas of a service on one host"),
+
+		TOKEN_EXPIRING("is a token that ends soon");
 
 		private final String words;
 

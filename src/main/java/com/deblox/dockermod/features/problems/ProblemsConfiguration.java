@@ -29,6 +29,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(WebhookProperties.class)
 @Import({ ProblemsController.class, WebhookController.class, FailedStarts.class, ContainerFailures.class,
-		ProblemsCheck.class })
+		ProblemsCheck.class, Announcements.class })
 class ProblemsConfiguration {
 
 	@Bean
@@ -84,6 +85,16 @@ class ProblemsConfiguration {
 	@Bean
 	ProblemSource problemsOfChanges(Holds holds) {
 		return () -> holds.troubled().stream().map(Problem::of).toList();
+	}
+
+	@Bean
+	ProblemSource problemsOfTokens(IssuedTokens tokens, HazelcastInstance hazelcast, Membership membership, Nodes nodes,
+			Clock clock) {
+		MirroredMap<Long> uses = new MirroredMap<>(hazelcast, "token-uses");
+		membership.maintain(uses, (day) -> false);
+		ExpiringTokens expiring = new ExpiringTokens(tokens, uses, nodes, clock);
+		tokens.onUse(expiring::noteUse);
+		return expiring;
 	}
 
 	@Bean

@@ -60,6 +60,11 @@ final class Webhook {
 		return post(this.format.testBody(total, this.self, this.clock.instant()));
 	}
 
+	/** Returns {@code null} if the receiver has taken the message. */
+	@Nullable WebhookFailure sendNews(String text, int total) {
+		return post(this.format.newsBody(text, total, this.self));
+	}
+
 	private @Nullable WebhookFailure post(String body) {
 		Map<String, String> headers = new HashMap<>(Map.of("Content-Type", this.format.contentType()));
 		if (this.address.getUserInfo() != null) {

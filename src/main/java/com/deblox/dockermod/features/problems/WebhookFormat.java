@@ -83,6 +83,12 @@ enum WebhookFormat {
 		};
 	}
 
+	/** The body of a message that reports no change of the problems. */
+	String newsBody(String text, int total, NodeName self) {
+		return (this == JSON) ? json(text, new ProblemChanges(List.of(), List.of(), List.of(), total), self).toString()
+				: message(text);
+	}
+
 	private String message(String text) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode();
 		return switch (this) {

@@ -9,7 +9,7 @@
  */
 @ApplicationModule(id = "problems",
 		allowedDependencies = { "index", "membership", "replication", "rest", "security", "web", "client", "docker",
-				"engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds" })
+				"engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds", "tokens" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

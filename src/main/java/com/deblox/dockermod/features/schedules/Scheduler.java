@@ -134,15 +134,7 @@ final class Scheduler implements AutoCloseable {
 
 	private boolean isOwn(Job job, Node self) {
 		ProjectId project = job.project();
-		// on their way, the records can be at both homes
-		if (this.homes.find(project.projectName())
-			.filter((due) -> List.of(due.from(), due.to()).contains(project))
-			.isPresent()) {
-			return false;
-		}
-		// a label can give the containers to another owner, so these count, too
-		if (!this.jobs.catalog().homesOf(project.name(), project.owner()).contains(project.node())
-				&& this.jobs.directory().get(project).isLeft()) {
+		if (!this.homes.isAtHome(project, () -> this.jobs.catalog().homesOf(project.name(), project.owner()))) {
 			return false;
 		}
 		if (project.home().equals(self.name())) {

@@ -32,6 +32,9 @@ class StatusCommandTests {
 				"""
 						{"domains": [{"domain": "shop.test", "services": ["shop/web"]}, {"domain": "other.test", "services": ["shop2/web"]}]}""")
 		.json("/cluster/domains/traffic", "{\"sites\": {\"shop.test\": {\"requests\": 9, \"errors\": 1}}}")
+		.json("/cluster/git",
+				"""
+						{"branches": [{"project": "wiki", "branch": "other"}, {"project": "shop", "branch": "main", "url": "u", "summary": "paused"}]}""")
 		.json("/volumes", "{\"Volumes\": [{\"Name\": \"shop_data\"}]}")
 		.error("/cluster/secrets", 403, "{\"error\": \"Not for you\"}")
 		.json("/cluster/problems",
@@ -47,9 +50,10 @@ class StatusCommandTests {
 	void statusShowsOnlyThePartsOfItsProject() {
 		CommandResult result = CommandResult.at(this.node, "status", "-p", "shop");
 		assertThat(result.out())
-			.containsSubsequence("Deploy:  2", "by ann, commit abc", "Failed:  3", "Backup:  none",
-					"running (unhealthy)", "12%", "host lost", "2030-01-01T03:00:00Z", "shop-report-run-1",
-					"failed: it ran out of memory", "shop.test", "9 requests, 1 failed", "shop_data", "Its check fails")
+			.containsSubsequence("Deploy:  2", "by ann, commit abc", "Failed:  3",
+					"Branch:  main of u, checked never: paused", "Backup:  none", "running (unhealthy)", "12%",
+					"host lost", "2030-01-01T03:00:00Z", "shop-report-run-1", "failed: it ran out of memory",
+					"shop.test", "9 requests, 1 failed", "shop_data", "Its check fails")
 			.doesNotContain("other");
 		assertThat(result.status()).isZero();
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));

@@ -52,7 +52,7 @@ class LocalProjectsTests {
 		});
 		RunOutput progress = mock();
 		new LocalProjects(mock(), mock(), compose, mock(), mock(),
-				new ProjectPlaces(mock(), this.scene.directory, mock()), mock(), mock(), mock(), mock())
+				new ProjectPlaces(mock(), this.scene.directory, mock()), mock(), mock(), mock(), mock(), mock())
 			.remove(SHOP, List.of(), RequestContext.ofNode(), progress);
 		assertThat(seen).containsExactly("shop_own", "shop_back");
 		then(progress).should()

@@ -131,7 +131,8 @@ final class Shop {
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,
 				new HistoryImages(this.history, images, mock()), containers);
 		WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
-		DeployPreparation preparation = new DeployPreparation(holds, runs, this.checks, endings, entries, deployed);
+		DeployPreparation preparation = new DeployPreparation(holds, runs, this.checks, endings, entries, deployed,
+				mock());
 		this.sequence = new DeploySequence(preparation, this.checks, entries, deployed, mock(), planner, rollouts,
 				whole, endings, mock(), mock());
 		this.starts = new ProjectStarts(checker, this.checks, new RestoreSequence(preparation, this.checks, entries,

@@ -49,6 +49,7 @@ import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.NextRuns;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.failover.Failovers;
+import com.deblox.dockermod.features.git.Branches;
 import com.deblox.dockermod.features.ingress.IngressBeans;
 import com.deblox.dockermod.features.limits.ClusterUsage;
 import com.deblox.dockermod.features.moves.Evacuation;
@@ -342,6 +343,11 @@ public abstract class ServedApi {
 
 		@Bean
 		Snapshots snapshots() {
+			return mock();
+		}
+
+		@Bean
+		Branches branches() {
 			return mock();
 		}
 

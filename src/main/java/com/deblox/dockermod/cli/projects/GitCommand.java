@@ -1,0 +1,271 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.LinePrinter;
+import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import static com.deblox.dockermod.cli.output.CliJson.text;
+
+/** {@code dockermod git}: lets the pushes to a branch deploy a project. */
+@Command(name = "git", synopsisSubcommandLabel = "[COMMAND]",
+		description = "Lists the projects that follow a branch. The home of such a project checks the branch once a minute, and deploys each new commit.")
+public final class GitCommand implements Runnable {
+
+	static final DockerPath PATH = DockerPath.of("cluster", "git");
+
+	private static final int MOST_BYTES = 20_001;
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private Invocation parent;
+
+	@Mixin
+	private ListOptions output = new ListOptions();
+
+	@Override
+	public void run() {
+		Listing listing = this.output.listing(false, "Project",
+				List.of("Project", "Repository", "Branch", "Checked", "State"));
+		for (JsonNode one : ask("GET", PATH, null).path("branches")) {
+			listing.row(nameOf(one).key(), text(one, "url"), text(one, "branch"), checked(one, this.parent),
+					text(one, "summary"));
+		}
+		listing.print(this.parent.out());
+	}
+
+	static ProjectName nameOf(JsonNode branch) {
+		return new ProjectName(text(branch, "owner"), text(branch, "project"));
+	}
+
+	private static String checked(JsonNode branch, Invocation command) {
+		return branch.has("checked") ? TextFormat.ago(branch.path("checked"), command.environment().clock().instant())
+				: "never";
+	}
+
+	/** Describes the branch of a project in one line, if it follows one. */
+	static Optional<String> describe(Invocation command, Predicate<ProjectName> project, Consumer<String> missing) {
+		return ProjectFacts.read(command, PATH, missing)
+			.path("branches")
+			.valueStream()
+			.filter((one) -> project.test(nameOf(one)))
+			.findFirst()
+			.map((one) -> text(one, "branch") + " of " + text(one, "url") + ", checked " + checked(one, command) + ": "
+					+ text(one, "summary"));
+	}
+
+	/** Names the connections that need no token of a person, and so outlast it. */
+	public static Stream<String> describeOf(String person, Invocation command) {
+		return ProjectFacts.read(command, PATH, command.err()::printNow)
+			.path("branches")
+			.valueStream()
+			.filter((one) -> List.of(text(one, "owner"), text(one, "by")).contains(person))
+			.map((one) -> "Pushes to " + text(one, "url") + " still deploy " + nameOf(one).key()
+					+ ". To end that, run 'dockermod git disconnect -p " + nameOf(one).asArguments() + "'.");
+	}
+
+	@Command(
+			description = "Lets a project follow a branch, and deploys its newest commit. Only administrators may do this.",
+			footer = { "",
+					"Without --owner, whoever can push to the branch is root on all hosts. To change the options, "
+							+ "connect again: the keys and the token of the same server stay." })
+	int connect(@Parameters(paramLabel = "URL",
+			description = "The repository: git@host:path, ssh://git@host:port/path or https://host/path") String url,
+			@Mixin OwnedProjectOption project, @Mixin Connection connection,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		ProjectRun run = project.open(this.parent, null);
+		JsonNode branch = ask("PUT", path(run).with("node", connection.node).with("preview", dryRun),
+				connection.toJson(url, this.parent.environment()));
+		LinePrinter out = this.parent.out();
+		out.printNow("The project " + nameOf(branch).key() + (dryRun ? " would follow" : " follows") + " the branch "
+				+ text(branch, "branch") + ".");
+		if (nameOf(branch).isOfAdministrators()) {
+			this.parent.err()
+				.printNow("Warning: Whoever can push to this branch is root on all hosts. "
+						+ "With --owner, a push has only that user's rights.");
+		}
+		if (dryRun) {
+			return ExitStatus.SUCCESS;
+		}
+		String key = text(branch, "deployKey");
+		if (!key.isEmpty()) {
+			out.print("The cluster trusts only these keys of the server. Compare them with those that it publishes:");
+			CliJson.texts(branch, "hostKeys").forEach((line) -> out.print("  " + line));
+			out.print("Give the repository this deploy key, without the right to write:");
+			out.printNow("  " + key);
+			this.parent.environment().readPassword("Press Enter when the repository has the key. ");
+		}
+		try {
+			return follow(run, false);
+		}
+		catch (CommandException ex) {
+			throw new CommandException(ex.status(),
+					ex.getMessage() + "\nThe project stays connected, and its home checks "
+							+ "once a minute. 'dockermod git check -p " + nameOf(branch).asArguments()
+							+ "' checks at once.",
+					ex);
+		}
+	}
+
+	@Command(
+			description = "Checks the branch now, deploys a new commit, and shows the output. It fails unless the newest commit is deployed, or needs no deploy.")
+	int check(@Mixin OwnedProjectOption project, @Option(names = "--again",
+			description = "Deploy the newest commit also if it was tried before, or the project is stopped") boolean again,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		ProjectRun run = project.open(this.parent, null);
+		return dryRun ? preview(run, "check") : follow(run, again);
+	}
+
+	private int follow(ProjectRun run, boolean again) {
+		run.follow(path(run, "check").with("again", again), "", JsonNodeFactory.instance.objectNode());
+		return ExitStatus.SUCCESS;
+	}
+
+	@Command(
+			description = "Deploys no commits until 'dockermod git resume'. A rollback, a restore and a deploy by hand do the same.")
+	int pause(@Mixin OwnedProjectOption project,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		ProjectRun run = project.open(this.parent, null);
+		return dryRun ? preview(run, "pause")
+				: report(ask("POST", path(run, "pause"), null), "%s deploys no commits of %s.");
+	}
+
+	@Command(description = "Ends a pause. The next check deploys the newest commit, unless that was tried before.")
+	int resume(@Mixin OwnedProjectOption project,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		ProjectRun run = project.open(this.parent, null);
+		return dryRun ? preview(run, "resume") : report(ask("POST", path(run, "resume"), null),
+				"%s deploys the new commits of %s. To repeat the last one, run 'dockermod git check --again'.");
+	}
+
+	@Command(description = "Forgets the branch, with its key or token. The project runs on.")
+	int disconnect(@Mixin OwnedProjectOption project,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		ProjectRun run = project.open(this.parent, null);
+		return dryRun ? preview(run, "disconnect") : report(ask("DELETE", path(run), null),
+				"%s no longer follows %s. Remove its deploy key or token from the repository.");
+	}
+
+	private int report(JsonNode branch, String sentence) {
+		this.parent.out().printNow("The project " + sentence.formatted(nameOf(branch).key(), text(branch, "branch")));
+		return ExitStatus.SUCCESS;
+	}
+
+	private int preview(ProjectRun run, String verb) {
+		String branch = describe(this.parent, run::mayMean, this.parent.err()::printNow)
+			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
+					"The project " + run.name() + " follows no branch: 'dockermod git' lists those that do"));
+		this.parent.out().printNow("This would " + verb + " the branch " + branch);
+		return ExitStatus.SUCCESS;
+	}
+
+	private static DockerPath path(ProjectRun run, String... verb) {
+		return run.forOwner(DockerPath
+			.of(Stream.concat(Stream.of("cluster", "git", run.name()), Stream.of(verb)).toArray(String[]::new)));
+	}
+
+	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+		return this.parent.node()
+			.exchangeIfKnown(method, path, body, DryRun.TIME, "cannot follow a branch: upgrade it first");
+	}
+
+	/** The options of {@code connect}. */
+	static final class Connection {
+
+		@Option(names = "--branch", paramLabel = "NAME", description = "The branch to follow (default: main)")
+		private String branch = "main";
+
+		@Option(names = "--path", paramLabel = "FOLDER",
+				description = "The folder of the project in the repository. Commits that change nothing in it are skipped")
+		private String path = ".";
+
+		@Option(names = "--watch", paramLabel = "PATH",
+				description = "A further path of the repository whose changes need a deploy, such as a build context. Can be repeated")
+		private List<String> watch = new ArrayList<>();
+
+		@Option(names = { "-f", "--file" }, paramLabel = "FILE",
+				description = "A compose file, relative to --path. Can be repeated")
+		private List<String> files = new ArrayList<>();
+
+		@Option(names = "--env-file", paramLabel = "FILE",
+				description = "A file with variables in the repository, relative to --path. Can be repeated")
+		private List<String> envFiles = new ArrayList<>();
+
+		@Option(names = "--profile", paramLabel = "NAME", description = "A profile to enable. Can be repeated")
+		private List<String> profiles = new ArrayList<>();
+
+		@Option(names = "--on", paramLabel = "NODE",
+				description = "The home of the project, if it is new (default: the node that you are connected to)")
+		private @Nullable String node;
+
+		@Option(names = "--password-stdin", description = "Read a token for HTTPS from standard input")
+		private boolean hasToken;
+
+		@Option(names = "--server-ca", paramLabel = "FILE",
+				description = "The certificate authority (PEM) of the HTTPS server, if the hosts do not trust it")
+		private @Nullable String authority;
+
+		@Option(names = "--new-host-key",
+				description = "Trust the keys that the ssh server has now, after it got new ones")
+		private boolean newHostKey;
+
+		@Option(names = "--announce", description = "Report each successful deploy through the webhook of the home")
+		private boolean announce;
+
+		ObjectNode toJson(String url, CliEnvironment environment) {
+			ObjectNode body = JsonNodeFactory.instance.objectNode()
+				.put("url", url)
+				.put("branch", this.branch)
+				.put("path", this.path)
+				.put("newHostKey", this.newHostKey)
+				.put("announce", this.announce);
+			Map.of("watch", this.watch, "files", this.files, "envFiles", this.envFiles, "profiles", this.profiles)
+				.forEach((field, words) -> words.forEach(body.putArray(field)::add));
+			try {
+				if (this.hasToken) {
+					String token = new String(environment.in().readNBytes(MOST_BYTES), StandardCharsets.UTF_8).strip();
+					if (token.isEmpty()) {
+						throw new IOException("standard input is empty");
+					}
+					body.put("token", token);
+				}
+				return (this.authority != null)
+						? body.put("authority", Files.readString(environment.path(this.authority))) : body;
+			}
+			catch (IOException ex) {
+				throw new CommandException(ExitStatus.USAGE,
+						"The token or the file of --server-ca cannot be read: " + ex.getMessage(), ex);
+			}
+		}
+
+	}
+
+}

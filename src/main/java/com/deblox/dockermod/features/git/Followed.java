@@ -1,0 +1,88 @@
+package com.deblox.dockermod.features.git;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.problems.Problem;
+
+/** A project that follows a branch, with all that the cluster knows about that. */
+record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
+
+	/** A repository may be away for this time before that is a problem. */
+	static final Duration PATIENCE = Duration.ofMinutes(10);
+
+	private static final int LONGEST_OUTPUT = 990;
+
+	boolean isPaused() {
+		return !this.mode.pausedBy().isEmpty();
+	}
+
+	/** Says what has happened last, as a phrase after the name of the branch. */
+	String describe() {
+		GitCheck.Attempt last = this.check.attempt();
+		if (isPaused()) {
+			return "paused by " + this.mode.pausedBy() + ", until " + this.source.command("resume");
+		}
+		if (!this.check.error().isEmpty()) {
+			return "the last check has failed: " + this.check.error();
+		}
+		if (!this.check.waitsFor().isEmpty()) {
+			return "a new commit waits for " + this.check.waitsFor();
+		}
+		if (last == null) {
+			return "no commit is deployed yet";
+		}
+		return "commit " + GitCheck.shown(last.commit()) + switch (last.state()) {
+			case RUNNING -> " is being deployed";
+			case DEPLOYED -> " was deployed";
+			case FAILED -> " has failed: " + remedy();
+		};
+	}
+
+	private String remedy() {
+		return this.source.command("check") + " shows the output, and tries once more with --again";
+	}
+
+	/**
+	 * Finds what people must know.
+	 * @param upSince since when this node runs. After a stop of all nodes, each check is
+	 * overdue
+	 * @param isUp whether the node of a deploy can still end it
+	 */
+	Optional<Problem> findProblem(NodeName home, Instant now, Instant upSince, Predicate<String> isUp) {
+		if (isPaused()) {
+			return Optional.empty();
+		}
+		long limit = now.minus(PATIENCE).toEpochMilli();
+		long last = Math.max(this.check.time(), this.mode.since());
+		boolean isBusy = this.check.attemptIn(GitCheck.State.RUNNING)
+			.filter((one) -> isUp.test(one.node()))
+			.isPresent();
+		if (last < limit && upSince.toEpochMilli() < limit && !isBusy) {
+			return Optional.of(problem(home, last,
+					"no host checks its branch: " + this.source.command("check") + " says why", ""));
+		}
+		if (!this.check.error().isEmpty() && Math.max(this.check.failingSince(), this.mode.since()) < limit) {
+			return Optional.of(problem(home, this.check.failingSince(),
+					"its branch cannot be read: " + this.source.command("check") + " says why", this.check.error()));
+		}
+		// who has resumed it since has dealt with the failure
+		return this.check.attemptIn(GitCheck.State.FAILED)
+			.filter((failed) -> failed.began() >= this.mode.since())
+			.map((failed) -> problem(home, failed.began(),
+					"commit " + GitCheck.shown(failed.commit()) + " has failed: " + remedy(),
+					RunOutput.endOf(failed.output(), LONGEST_OUTPUT)));
+	}
+
+	private Problem problem(NodeName home, long since, String reason, String output) {
+		ProjectName name = this.source.name();
+		return Problem.of(Problem.Kind.GIT_FAILED, home, name.name() + " on " + home, name.owner(),
+				Instant.ofEpochMilli(since), reason, output);
+	}
+
+}

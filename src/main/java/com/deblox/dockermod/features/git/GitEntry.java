@@ -1,0 +1,26 @@
+package com.deblox.dockermod.features.git;
+
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of the three entries of a project, or its deletion. Other versions read these
+ * names. They have keys of their own, so that the check of a home that is cut off cannot
+ * overwrite a pause, and a backup of the cluster has only the source.
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record GitEntry(String key, long changed, @Nullable GitSource source, @Nullable Mode mode,
+		@Nullable GitCheck check) implements DurableMap.Value {
+
+	/**
+	 * What people have decided last.
+	 *
+	 * @param source the id of the source
+	 * @param since in milliseconds since 1970
+	 * @param pausedBy the cause of a pause, as in {@code a rollback by alice}, or empty
+	 */
+	record Mode(String source, long since, String pausedBy) {
+	}
+
+}

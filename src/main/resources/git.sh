@@ -1,0 +1,101 @@
+# shellcheck shell=bash
+# The commands of the helpers that follow git repositories. The helper has no capabilities, and /tmp and /etc are in its memory.
+set -euo pipefail
+export HOME=/tmp LC_ALL=C.UTF-8 GIT_TERMINAL_PROMPT=0 GIT_ALLOW_PROTOCOL=https:ssh GIT_CONFIG_NOSYSTEM=1 GIT_LITERAL_PATHSPECS=1
+CHECKOUT=/tmp/checkout
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+need() {
+  type -P "$1" >/dev/null || fail "This host lacks the program $1: install the package $2 there."
+}
+
+# ssh refuses a user without a name.
+[[ -s /etc/passwd ]] || echo "nobody:x:$UID:$UID::/tmp:/bin/sh" >/etc/passwd
+
+# Reads the credentials, each as a line in Base64. They are in files only until this script exits.
+sign_in() {
+  local file line
+  need git git
+  keys=$(mktemp -d)
+  trap 'rm -rf "$keys"' EXIT
+  for file in key known_hosts token ca proxy no_proxy; do
+    read -r line || line=
+    base64 -d <<<"$line" >"$keys/$file"
+  done
+  chmod 600 "$keys"/*
+  export GIT_SSH_COMMAND="ssh -F none -i $keys/key -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=15 -o StrictHostKeyChecking=yes \
+    -o UserKnownHostsFile=$keys/known_hosts -o UpdateHostKeys=no" GIT_SSH_VARIANT=ssh
+  # Git takes the user from the address. After a redirect, it would give the token to another server.
+  git=(git -c http.followRedirects=false)
+  https_proxy=$(<"$keys/proxy") no_proxy=$(<"$keys/no_proxy")
+  export https_proxy no_proxy
+  [[ ! -s $keys/ca ]] || git+=(-c "http.sslCAInfo=$keys/ca")
+  [[ ! -s $keys/token ]] ||
+    git+=(-c credential.username=git -c "credential.helper=!f() { [ \$1 != get ] || echo \"password=\$(cat $keys/token)\"; }; f")
+}
+
+command_probe() {
+  need git git
+  need docker "docker-cli or docker-ce-cli"
+}
+
+# keys HOST PORT prints a new deploy key, its public half, the server's keys, and their fingerprints.
+command_keys() {
+  local file
+  need ssh-keygen openssh-client
+  keys=$(mktemp -d)
+  trap 'rm -rf "$keys"' EXIT
+  cd "$keys"
+  ssh-keygen -q -t ed25519 -N '' -C dockermod -f key
+  ssh-keyscan -T 15 -p "$2" -- "$1" 2>errors | { grep -v '^#' || true; } | sort >known_hosts || true
+  [[ -s known_hosts ]] || fail "No ssh server answers at $1, port $2: check the address, and this host's firewall. $(grep -v '^#' errors | sort -u)"
+  ssh-keygen -lf known_hosts | cut -d' ' -f2,4 >fingerprints
+  for file in key key.pub known_hosts fingerprints; do base64 -w0 "$file" && echo -n ' '; done
+}
+
+# head URL BRANCH prints the commit of the branch.
+command_head() {
+  local refs commit ref
+  sign_in
+  refs=$(timeout 40 "${git[@]}" ls-remote -- "$1" "refs/heads/$2") || fail "Git cannot read $1."
+  while read -r commit ref; do
+    [[ $ref != "refs/heads/$2" ]] || { echo "$commit" && return; }
+  done <<<"$refs"
+  fail "The repository has no branch $2."
+}
+
+# fetch URL BRANCH checks the branch out, and prints its commit. Nothing in the repository runs: git copies no hooks and no settings.
+command_fetch() {
+  sign_in
+  timeout 600 "${git[@]}" clone --quiet --depth 1 --no-tags --template= --branch "$2" -- "$1" $CHECKOUT || fail "Git cannot fetch $1."
+  git -C $CHECKOUT rev-parse HEAD
+}
+
+# examine FOLDER PATH... prints a digest of the contents of all these paths.
+command_examine() {
+  local found
+  cd $CHECKOUT
+  [[ $1 == . || $(git cat-file -t "HEAD:$1" 2>/dev/null) == tree ]] || fail "The commit has no folder $1."
+  found=$(git ls-files --stage -- "$@" | sed -n 's/^160000 [^\t]*\t//p')
+  [[ -z $found ]] || fail "Submodules are not supported, and ${found%%$'\n'*} is one: commit its files, or deploy from CI."
+  found=$(git ls-files -z -- "$@" | git check-attr --stdin -z filter | tr '\0' '\n' | sed -n 'h;n;n;/^lfs$/{g;p}')
+  [[ -z $found ]] || fail "Git LFS is not supported, and ${found%%$'\n'*} uses it: commit the file itself, or deploy from CI."
+  git ls-files --stage -- "$@" | sha256sum | cut -c1-64
+}
+
+# deploy FOLDER COMMAND... runs the command in that folder of the checkout.
+command_deploy() {
+  mkdir -p /tmp/.docker
+  echo '{"cliPluginsExtraDirs": ["/plugins"]}' >/tmp/.docker/config.json
+  cd "$CHECKOUT/$1"
+  # the variables of a compose file must not depend on this script
+  unset SCRIPT GIT_LITERAL_PATHSPECS
+  # the node reads whole lines
+  "${@:2}" 2>&1 | stdbuf -oL cut -b -2000
+}
+
+"command_$1" "${@:2}"

@@ -1,0 +1,235 @@
+package com.deblox.dockermod.features.git;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A push to a real git server deploys a project. */
+class GitLabTests extends LabTests {
+
+	private static final String COMPOSE = """
+			services:
+			  web:
+			    image: busybox
+			    command: [sh, -c, 'sleep 1000']
+			    stop_signal: SIGKILL
+			    volumes: ['./page:/page:ro']
+			    healthcheck: {test: '! grep bad /page', interval: 700ms, retries: 2, start_period: 1ms}
+			""";
+
+	@TempDir
+	Path folder;
+
+	private GitServer server;
+
+	@BeforeEach
+	void serve() throws IOException {
+		// this machine's address in the network of the lab
+		this.server = new GitServer(this.folder, node1.address().replaceFirst("\\d+$", "254"));
+		Files.writeString(this.server.file("app/compose.yaml"), COMPOSE);
+	}
+
+	@AfterEach
+	void clean() {
+		this.server.close();
+		repair();
+		for (String owner : List.of("-", "alice")) {
+			node1.send("DELETE", "/cluster/git/shop?owner=" + owner);
+			Dockermod.run(node1, "projects", "purge", "shop", "--owner", owner, "--volumes", "--yes");
+		}
+	}
+
+	@Test
+	void pushDeploysOnceAndFailedBuildIsAProblemAndRollbackPauses() throws IOException {
+		Files.writeString(this.server.file("app/compose.yaml"),
+				COMPOSE.replace("image: busybox", "build: .\n    environment: [PASSWORD]"));
+		Files.writeString(this.server.file("app/Dockerfile"), "FROM busybox\nRUN echo built >/built\n");
+		this.server.push("app/page", "one");
+		assertThat(node1.send("PUT", "/cluster/secrets/PASSWORD?project=shop", "{\"value\": \"the-secret\"}").status())
+			.isEqualTo(200);
+		Dockermod refused = run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", "node2");
+		assertThat(refused.out()).contains("SHA256:", branch().path("deployKey").asString());
+		assertThat(refused.err()).contains("root on all hosts", "Permission denied", "stays connected");
+		this.server.allow(branch().path("deployKey").asString());
+		assertThat(run(0, "git", "check").out()).contains("is deployed on node2");
+		assertThat(inWeb("cat /page /built; echo $PASSWORD")).isEqualTo("onebuilt\nthe-secret");
+
+		String second = this.server.push("app/page", "two");
+		await(150)
+			.untilAsserted(() -> assertThat(branch().path("summary").asString()).contains(second, "was deployed"));
+		assertThat(inWeb("cat /page")).isEqualTo("two");
+		assertThat(run(0, "status").out()).containsPattern("Deploy: .* by git, commit " + second)
+			.containsPattern("Branch:  main of ssh:.*, checked .* ago");
+
+		this.server.push("app/Dockerfile", "FROM busybox\nRUN echo broken-$((6*7)); false\n");
+		run(1, "git", "check");
+		assertThat(problem("git-failed").path("output").asString()).contains("The build has failed");
+		assertThat(run(1, "git", "check").out()).containsSubsequence("no new commit", "broken-42");
+		assertThat(inWeb("cat /page")).isEqualTo("two");
+
+		assertThat(run(0, "rollback").out()).contains("Pushes to main no longer deploy the project");
+		this.server.push("app/Dockerfile", "FROM busybox\n");
+		assertThat(run(1, "git", "check").err()).contains("paused by a rollback");
+		assertThat(inWeb("cat /page")).isEqualTo("one");
+		assertThat(problem("git-failed").isMissingNode()).isTrue();
+
+		assertThat(run(0, "projects", "remove").out()).contains("no longer follows");
+		assertThat(branch().isMissingNode()).isTrue();
+		await(30).until(() -> lab.engine("node2").ids().isEmpty());
+	}
+
+	@Test
+	void pushOverHttpsHasOnlyTheRightsOfItsOwner() throws Exception {
+		this.server.push("app/page", "one");
+		String body = JsonNodeFactory.instance.objectNode()
+			.put("url", this.server.serveHttps())
+			.put("path", "app")
+			.put("token", GitServer.TOKEN)
+			.put("authority", Files.readString(this.server.authority()))
+			.toString();
+		assertThat(
+				Person.of(node1, this.folder, "alice", "user").send(node1, "PUT", "/cluster/git/shop", body).status())
+			.isEqualTo(403);
+		assertThat(node3.send("PUT", "/cluster/git/shop?owner=alice", body).status()).isEqualTo(200);
+		run(0, "git", "check", "--owner", "alice");
+		assertThat(DeployLab.docker("inspect", "-f", "{{index .Config.Labels \"dockermod.owner\"}}", "shop-web-1"))
+			.isEqualTo("alice");
+		this.server.push("app/compose.yaml", COMPOSE + "    privileged: true\n");
+		assertThat(run(1, "git", "check", "--owner", "alice").out()).containsIgnoringCase("privileged");
+		assertThat(branch().toString()).doesNotContain(GitServer.TOKEN);
+	}
+
+	@Test
+	@Tag("release-variants")
+	void commitsThatMustNotRunChangeNothing() throws IOException {
+		connect("node1");
+		List<String> first = DeployLab.containers();
+		this.server.push("other/file", "x");
+		assertThat(run(0, "git", "check").out()).doesNotContain("Deploying");
+		this.server.push("app/page", "bad");
+		assertThat(run(1, "git", "check").out()).contains("is rolled back");
+		assertThat(problem("deploy-failed").isObject()).isTrue();
+		this.server.push("app/.gitattributes", "page filter=lfs\n");
+		assertThat(run(1, "git", "check").out()).contains("Git LFS is not supported, and app/page uses it");
+		this.server.git("rm", "-q", "app/.gitattributes");
+		this.server.git("update-index", "--add", "--cacheinfo", "160000," + "1".repeat(40) + ",app/lib");
+		this.server.git("commit", "-q", "-m", "submodule");
+		assertThat(run(1, "git", "check").out()).contains("Submodules are not supported, and app/lib is one");
+		Path ofHost = Files.writeString(this.folder.resolve("of-host"), "LEAK=1\n");
+		Files.createSymbolicLink(this.server.file("app/link"), ofHost);
+		this.server.push("app/compose.yaml", COMPOSE + "    env_file: link\n");
+		assertThat(run(1, "git", "check").out()).contains("app/link");
+		assertThat(DeployLab.containers()).isEqualTo(first);
+
+		DeployLab.docker("stop", "shop-web-1");
+		this.server.git("reset", "-q", "--hard", "HEAD~5");
+		this.server.push("app/page", "rewritten");
+		await(30).until(() -> node1.list().toString().contains("exited"));
+		assertThat(run(1, "git", "check").err()).contains("waits for the start of the project");
+		DeployLab.docker("start", "shop-web-1");
+		await(60).until(() -> Dockermod.run(node1, "git", "check", "-p", "shop").status() == 0);
+		assertThat(inWeb("cat /page")).isEqualTo("rewritten");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void movedProjectGoesOnAndTrustsNoOtherServer() throws IOException {
+		connect("node1");
+		assertThat(Dockermod.run(node1, "move", "shop", "node2").status()).isZero();
+		this.server.push("app/page", "two");
+		await(60).until(() -> Dockermod.run(node1, "git", "check", "-p", "shop").status() == 0);
+		assertThat(lab.engine("node2").get("/containers/shop-web-1/json").status()).isEqualTo(200);
+		assertThat(inWeb("cat /page")).isEqualTo("two");
+		this.server.stopSsh();
+		assertThat(run(1, "git", "check").err()).contains("Connection refused");
+		String url = this.server.serveSsh();
+		assertThat(run(1, "git", "connect", url, "--path", "app").err()).contains("Host key verification failed");
+		run(0, "git", "connect", url, "--path", "app", "--new-host-key");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void commitWhoseNodeDiesIsNotDeployedAgainByItself() throws IOException {
+		connect("node3");
+		Files.writeString(this.server.file("app/Dockerfile"), "FROM busybox\nRUN sleep 100\n");
+		String commit = this.server.push("app/compose.yaml", COMPOSE.replace("image: busybox", "build: ."));
+		Process check = Dockermod.start(node1, this.folder.resolve("out"), this.folder.resolve("err"), "git", "check",
+				"-p", "shop");
+		await(60).until(() -> branch().path("summary").asString().contains(commit));
+		breaks("kill", "node3");
+		assertThat(check.onExit().orTimeout(150, TimeUnit.SECONDS).join().exitValue()).isNotZero();
+		assertThat(Dockermod.run(node1, "git", "check", "-p", "shop").status()).as("no other node checks").isNotZero();
+		lab.run("start", "node3");
+		awaitWhole();
+		assertThat(run(1, "git", "check").out()).containsSubsequence("no new commit", "was interrupted");
+		assertThat(problem("git-failed").path("reason").asString()).contains("--again");
+		assertThat(inWeb("cat /page")).isEqualTo("one");
+	}
+
+	@Test
+	@Tag("release-tour")
+	void hostWithUserNamespacesDeploys() throws IOException {
+		try {
+			lab.run("start-host", "node3", "--userns-remap");
+			awaitWhole();
+			connect("node3");
+			assertThat(inWeb("cat /page")).isEqualTo("one");
+		}
+		finally {
+			Dockermod.run(node1, "projects", "purge", "shop", "--volumes", "--yes");
+			breaks("start-host", "node3");
+		}
+	}
+
+	private void connect(String home) throws IOException {
+		this.server.push("app/page", "one");
+		run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", home);
+		this.server.allow(branch().path("deployKey").asString());
+		run(0, "git", "check");
+	}
+
+	private static Dockermod run(int status, String... words) {
+		Dockermod result = Dockermod.run(node1,
+				Stream.concat(Stream.of(words), Stream.of("-p", "shop")).toArray(String[]::new));
+		assertThat(result.status()).as(result.toString()).isEqualTo(status);
+		return result;
+	}
+
+	private static JsonNode branch() {
+		return node1.send("GET", "/cluster/git").json().at("/branches/0");
+	}
+
+	private static JsonNode problem(String kind) {
+		return node1.send("GET", "/cluster/problems")
+			.json()
+			.path("problems")
+			.valueStream()
+			.filter((one) -> one.path("kind").asString().equals(kind)
+					&& one.path("project").asString("").equals("shop"))
+			.findFirst()
+			.orElse(MissingNode.getInstance());
+	}
+
+	private static String inWeb(String command) {
+		return DeployLab.docker("exec", "shop-web-1", "sh", "-c", command);
+	}
+
+}

@@ -1,0 +1,170 @@
+package com.deblox.dockermod.features.git;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+import com.deblox.dockermod.TestPorts;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.SshServer;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import org.jspecify.annotations.Nullable;
+
+/** One repository, which OpenSSH and git's own HTTP backend serve. */
+final class GitServer implements AutoCloseable {
+
+	static final String TOKEN = "the-token-of-the-repository";
+
+	private static final char[] PASSWORD = "unused".toCharArray();
+
+	private final Path folder;
+
+	private final Path repository;
+
+	private final String address;
+
+	private final int sshPort = TestPorts.reserve();
+
+	private @Nullable Process sshd;
+
+	private @Nullable HttpsServer https;
+
+	GitServer(Path folder, String address) throws IOException {
+		this.folder = folder;
+		this.address = address;
+		this.repository = Files.createDirectories(folder.resolve("shop"));
+		git("init", "-q", "-b", "main");
+	}
+
+	String git(String... words) {
+		return Lab
+			.execute(Stream.concat(Stream.of("git", "-C", this.repository.toString(), "-c", "user.name=a", "-c",
+					"user.email=a@b.test"), Stream.of(words))
+				.toList())
+			.strip();
+	}
+
+	Path file(String name) throws IOException {
+		Path file = this.repository.resolve(name);
+		Files.createDirectories(Objects.requireNonNull(file.getParent()));
+		return file;
+	}
+
+	/**
+	 * Commits a file with all other changes, and returns the commit as the history shows
+	 * it.
+	 */
+	String push(String name, String text) throws IOException {
+		Files.writeString(file(name), text);
+		git("add", "-A");
+		git("commit", "-q", "-m", "$(touch /tmp/message) <!channel>");
+		return git("rev-parse", "--short=12", "HEAD");
+	}
+
+	/**
+	 * Starts the ssh server with a new host key, and returns the repository's address.
+	 */
+	String serveSsh() throws IOException {
+		stopSsh();
+		Path key = SshServer.createKey(Files.createTempDirectory(this.folder, "host"));
+		Files.createDirectories(Path.of("/run/sshd"));
+		this.sshd = new ProcessBuilder("/usr/sbin/sshd", "-D", "-f", "/dev/null", "-h", key.toString(), "-o",
+				"ListenAddress=" + this.address + ":" + this.sshPort, "-o",
+				"AuthorizedKeysFile=" + this.folder.resolve("keys"), "-o", "AuthenticationMethods=publickey", "-o",
+				"StrictModes=no", "-o", "UsePAM=yes", "-o", "PidFile=none")
+			.start();
+		LabTests.await(30).ignoreExceptions().untilAsserted(() -> new Socket(this.address, this.sshPort).close());
+		return "ssh://root@" + this.address + ":" + this.sshPort + this.repository;
+	}
+
+	/** Lets a key read the repository, and nothing else. */
+	void allow(String key) throws IOException {
+		Files.writeString(this.folder.resolve("keys"),
+				"restrict,command=\"git upload-pack " + this.repository + "\" " + key + "\n");
+	}
+
+	void stopSsh() {
+		if (this.sshd != null) {
+			this.sshd.destroy();
+			this.sshd.onExit().orTimeout(30, TimeUnit.SECONDS).join();
+		}
+	}
+
+	Path authority() {
+		return this.folder.resolve("ca.pem");
+	}
+
+	/** Starts the HTTPS server, and returns the repository's address. */
+	String serveHttps() throws IOException, GeneralSecurityException {
+		String key = this.folder.resolve("key.pem").toString();
+		Path both = this.folder.resolve("server.p12");
+		Lab.execute(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=git", "-addext",
+				"subjectAltName=IP:" + this.address, "-keyout", key, "-out", authority().toString()));
+		Lab.execute(List.of("openssl", "pkcs12", "-export", "-inkey", key, "-in", authority().toString(), "-out",
+				both.toString(), "-passout", "pass:unused"));
+		KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+		keys.init(KeyStore.getInstance(both.toFile(), PASSWORD), PASSWORD);
+		SSLContext tls = SSLContext.getInstance("TLS");
+		tls.init(keys.getKeyManagers(), null, null);
+		HttpsServer server = HttpsServer.create(new InetSocketAddress(this.address, 0), 0, "/", this::answer);
+		server.setHttpsConfigurator(new HttpsConfigurator(tls));
+		server.start();
+		this.https = server;
+		return "https://" + this.address + ":" + server.getAddress().getPort() + "/shop";
+	}
+
+	private void answer(HttpExchange exchange) throws IOException {
+		try (exchange) {
+			String login = Base64.getEncoder().encodeToString(("git:" + TOKEN).getBytes(StandardCharsets.UTF_8));
+			if (!("Basic " + login).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+				exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"git\"");
+				exchange.sendResponseHeaders(401, -1);
+				return;
+			}
+			ProcessBuilder backend = new ProcessBuilder("git", "http-backend");
+			backend.environment()
+				.putAll(Map.of("GIT_PROJECT_ROOT", this.folder.toString(), "GIT_HTTP_EXPORT_ALL", "1", "REQUEST_METHOD",
+						exchange.getRequestMethod(), "PATH_INFO", exchange.getRequestURI().getPath(), "QUERY_STRING",
+						Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""), "CONTENT_TYPE",
+						"application/x-git-upload-pack-request"));
+			Process process = backend.start();
+			try (OutputStream in = process.getOutputStream()) {
+				exchange.getRequestBody().transferTo(in);
+			}
+			String[] parts = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)
+				.split("\r\n\r\n", 2);
+			parts[0].lines()
+				.map((line) -> line.split(": ", 2))
+				.forEach((header) -> exchange.getResponseHeaders().add(header[0], header[1]));
+			exchange.sendResponseHeaders(200, 0);
+			exchange.getResponseBody().write(parts[1].getBytes(StandardCharsets.ISO_8859_1));
+		}
+	}
+
+	@Override
+	public void close() {
+		stopSsh();
+		if (this.https != null) {
+			this.https.stop(0);
+		}
+	}
+
+}
