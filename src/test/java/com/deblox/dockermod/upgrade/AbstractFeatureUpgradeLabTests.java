@@ -44,7 +44,7 @@ abstract class AbstractFeatureUpgradeLabTests extends AbstractUpgradeLabTests {
 				new UpgradeCredentials.Teams(this.folder), new UpgradeCredentials.Certificates(this.folder),
 				new UpgradeRecords.StoredProjects(), new UpgradeRecords.Backups(this.folder),
 				new UpgradeRecords.Audit(this.folder), new UpgradeRecords.Logins(), new UpgradeRecords.Grants(),
-				new UpgradeRecords.ProjectSecrets()));
+				new UpgradeRecords.ProjectSecrets(), new UpgradeRecords.FollowedBranches()));
 		return features;
 	}
 

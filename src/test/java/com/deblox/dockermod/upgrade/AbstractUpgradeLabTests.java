@@ -46,7 +46,7 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 			"image-tags", "compose-projects", "compose-deploys", "compose-runs", "holds", "snapshots",
 			"compose-secrets", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates",
 			"host", "newest-container", "cloned-containers", "other-hosts", "registry-logins", "ingress", "backups",
-			"kept-logs", "lost-parts", "names", "proxies", "docker-rules");
+			"kept-logs", "lost-parts", "names", "proxies", "docker-rules", "git");
 
 	/** The first releases do not work on the usual kinds of these hosts. */
 	private static final List<String> SPECIAL_HOSTS = List.of("node2", "node3");
@@ -222,6 +222,7 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 		for (int i = 1; i <= this.round; i++) {
 			node1.send("DELETE", "/cluster/secrets/round" + i + "?project=vault");
 			node1.send("DELETE", "/cluster/domains/round" + i + ".test/grant");
+			node1.send("DELETE", "/cluster/git/followed" + i);
 		}
 		UpgradeRecords.StoredProjects.deleteAll(node1);
 		Person.revokeAll(node1);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.lab.FailoverLab;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Http.Answer;
@@ -223,6 +224,51 @@ final class UpgradeRecords {
 					.forEach((name) -> assertThat(
 							via.send("POST", "/cluster/secrets/" + name + "/export?project=vault").text())
 						.contains("YQ=="));
+			}
+		}
+
+	}
+
+	/**
+	 * A connection to a branch is refused while a node is older, and else stays with its
+	 * pause on the disk of the node that stored it.
+	 */
+	static final class FollowedBranches implements UpgradeFeature {
+
+		private static final String PATH = "/cluster/git";
+
+		private final Map<String, List<String>> projects = new HashMap<>();
+
+		/** No server answers there, so nothing is deployed before the pause. */
+		private final int port = TestPorts.reserve();
+
+		@Override
+		public void use(LabNode via, LabNode host, int round) {
+			// an older node lacks the route
+			if (via.send("GET", PATH).status() != 200) {
+				return;
+			}
+			String name = "followed" + round;
+			String url = "https://" + via.address().replaceFirst("\\d+$", "254") + ":" + this.port + "/shop";
+			Answer answer = via.send("PUT", PATH + "/" + name + "?node=" + host.name(),
+					Http.JSON.createObjectNode().put("url", url).toString());
+			if (answer.status() != 200) {
+				assertThat(answer.text()).contains("cannot follow a branch");
+				return;
+			}
+			ok(via.send("POST", PATH + "/" + name + "/pause"));
+			this.projects.computeIfAbsent(via.name(), (node) -> new ArrayList<>()).add(name);
+		}
+
+		@Override
+		public void checkStored(LabNode via) {
+			Answer stored = via.send("GET", PATH);
+			if (stored.status() == 200) {
+				assertThat(stored.json().path("branches"))
+					.allSatisfy((one) -> assertThat(one.path("summary").asString()).startsWith("paused by")
+						.doesNotContain("restore"))
+					.map((one) -> one.path("project").asString())
+					.containsAll(this.projects.getOrDefault(via.name(), List.of()));
 			}
 		}
 

@@ -6,7 +6,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.server.security.RoleRights;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -25,9 +25,8 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HelperContainer;
-import tools.jackson.databind.node.ObjectNode;
-
 import org.springframework.core.io.ClassPathResource;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A container that runs the commands of {@code git.sh}. It has this host's programs, so

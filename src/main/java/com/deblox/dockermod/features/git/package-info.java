@@ -15,5 +15,4 @@
 package com.deblox.dockermod.features.git;
 
 import org.jspecify.annotations.NullMarked;
-
 import org.springframework.modulith.ApplicationModule;

@@ -124,7 +124,8 @@ final class GitServer implements AutoCloseable {
 		keys.init(KeyStore.getInstance(both.toFile(), PASSWORD), PASSWORD);
 		SSLContext tls = SSLContext.getInstance("TLS");
 		tls.init(keys.getKeyManagers(), null, null);
-		HttpsServer server = HttpsServer.create(new InetSocketAddress(this.address, 0), 0, "/", this::answer);
+		HttpsServer server = HttpsServer.create(new InetSocketAddress(this.address, TestPorts.reserve()), 0, "/",
+				this::answer);
 		server.setHttpsConfigurator(new HttpsConfigurator(tls));
 		server.start();
 		this.https = server;

@@ -1,0 +1,112 @@
+package com.deblox.dockermod.features.git;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/** What people do with a project wins over the pushes to its branch. */
+class ChangesByHandTests extends AbstractFollowingTests {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "exited", "" })
+	void projectThatIsStoppedOrDownWaits(String state) {
+		setReplica(state);
+		push("c2");
+		round("a");
+		assertThat(summary()).contains("waits for the start of the project");
+		setReplica("running");
+		assertThat(this.deployed).containsExactly("c1");
+		round("a");
+		assertThat(this.deployed).containsExactly("c1", "c2");
+	}
+
+	@Test
+	void crashedProjectGetsItsFixAfterAnotherChangeHasEnded() {
+		setReplica("exited");
+		given(this.failures.hasFailed(any())).willReturn(true);
+		given(this.holds.isChanging("", "shop")).willReturn(true, false);
+		push("c2");
+		round("a");
+		assertThat(summary()).contains("waits for another change");
+		round("a");
+		assertThat(this.deployed).containsExactly("c1", "c2");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "DEPLOY", "ROLLBACK", "RESTORE" })
+	void changeByHandPausesAndSaysSo(ProjectChanges.Kind kind) {
+		byHand(kind);
+		push("c2");
+		round("a");
+		assertThat(this.said).singleElement().asString().contains("'dockermod git resume -p shop'");
+		assertThat(summary()).contains("paused by a " + kind.name().toLowerCase(Locale.ROOT) + " by ann");
+		assertThat(this.deployed).containsExactly("c1");
+		branches().resume(SHOP.projectName());
+		round("a");
+		assertThat(this.deployed).containsExactly("c1", "c2");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void changeByHandWinsOverAPushThatStillBuilds(ProjectChanges.Kind kind) {
+		push("c2");
+		this.build = () -> {
+			byHand(kind);
+			return true;
+		};
+		round("a");
+		round("a");
+		assertThat(this.deployed).containsExactly("c1");
+		assertThat(problems()).isEmpty();
+		assertThat(this.store.findCheck(SHOP.projectName()).isEmpty()).isEqualTo(kind == ProjectChanges.Kind.REMOVAL);
+	}
+
+	@Test
+	void stopWinsOverAPushThatStillBuilds() {
+		push("c2");
+		this.build = () -> {
+			setReplica("exited");
+			return true;
+		};
+		round("a");
+		assertThat(this.deployed).containsExactly("c1");
+	}
+
+	@Test
+	void recoveryOfALostHostBringsTheNewestCommitBack() {
+		LostPart part = mock();
+		given(part.project()).willReturn(SHOP.projectName());
+		given(part.state()).willReturn(LostPart.State.AWAITED);
+		given(this.losses.absent()).will((call) -> Stream.of(part));
+		byHand(ProjectChanges.Kind.RESTORE);
+		round("a");
+		round("a");
+		assertThat(this.deployed).containsExactly("c1", "c1");
+	}
+
+	@Test
+	void restoredClusterIsPaused() {
+		MemoryMap<GitEntry> restored = new MemoryMap<>();
+		this.entries.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((entry) -> entry.key().startsWith(GitStore.SOURCE))
+			.forEach(restored.map::put);
+		assertThat(new GitStore(restored.map, this.clock).get(SHOP.projectName()).describe())
+			.startsWith("paused by the restore of the cluster");
+	}
+
+}
