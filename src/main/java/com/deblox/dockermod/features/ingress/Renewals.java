@@ -79,12 +79,8 @@ final class Renewals {
 		}
 		Instant now = this.clock.instant();
 		Attempt attempt = this.store.attempt(domain);
-		SiteCertificate present = this.store.certificate(domain);
+		SiteCertificate present = lastingCertificate(domain, now);
 		Account account = this.store.account();
-		if (present != null && present.source().equals(SiteCertificate.OWN) && present.hasEnded(now.plus(HANDOVER))
-				&& (this.store.orders().of(present) == null || present.isNearEnd(now))) {
-			present = this.store.issued(domain);
-		}
 		if (present != null && present.source().equals(SiteCertificate.OWN) && !wantsSuccessor(attempt)) {
 			this.store.putAttempt(domain, null);
 		}
@@ -93,6 +89,15 @@ final class Renewals {
 						: present == null || present.isDue(now) || isOfOtherAuthority(present, account))) {
 			renew(domain, account, (attempt != null) ? attempt : new Attempt(0, 0, null, null), now);
 		}
+	}
+
+	/** Passes over an added certificate that is about to end. */
+	private @Nullable SiteCertificate lastingCertificate(String domain, Instant now) {
+		SiteCertificate present = this.store.certificate(domain);
+		boolean isEnding = present != null && present.source().equals(SiteCertificate.OWN)
+				&& present.hasEnded(now.plus(HANDOVER))
+				&& (this.store.orders().of(present) == null || present.isNearEnd(now));
+		return isEnding ? this.store.issued(domain) : present;
 	}
 
 	private static boolean wantsSuccessor(@Nullable Attempt attempt) {

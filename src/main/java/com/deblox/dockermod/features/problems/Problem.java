@@ -178,8 +178,11 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
 				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
 				(this.restarts > 0) ? this.restarts : null, hasReason ? shownReason : null,
-				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null, project(),
-				(OF_DOMAINS.contains(this.kind) && this.kind != Kind.INGRESS_FAILING) ? this.name : null);
+				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null, project(), site());
+	}
+
+	private @Nullable String site() {
+		return (OF_DOMAINS.contains(this.kind) && this.kind != Kind.INGRESS_FAILING) ? this.name : null;
 	}
 
 	/**

@@ -236,9 +236,13 @@ class DeployCheckoutLabTests extends LabTests {
 		this.shop.write("compose.yaml",
 				"services: {web: {build: {context: ., labels: [fifty=1], tags: ['shop-web:${COMMIT}']}, " + IDLE
 						+ "}}");
-		this.shop.write("Dockerfile",
-				"FROM busybox AS build\nCOPY version /\nRUN head -c 1000000 /dev/urandom >/large\n"
-						+ "FROM busybox\nCOPY --from=build /version /\n");
+		this.shop.write("Dockerfile", """
+				FROM busybox AS build
+				COPY version /
+				RUN head -c 1000000 /dev/urandom >/large
+				FROM busybox
+				COPY --from=build /version /
+				""");
 		int count = Integer.parseInt(System.getenv().getOrDefault("DOCKERMOD_DEPLOYS", "50"));
 		for (int commit = 1; commit <= count; commit++) {
 			this.shop.write("version", UUID.randomUUID().toString());

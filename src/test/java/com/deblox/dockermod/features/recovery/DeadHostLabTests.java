@@ -1,70 +1,25 @@
 package com.deblox.dockermod.features.recovery;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
-import com.deblox.dockermod.lab.Http.Answer;
-import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
-import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A host dies, its projects come back, and then the host does. */
-class DeadHostLabTests extends LabTests {
-
-	private static final String IDLE = "image: busybox, command: sleep 100000, stop_signal: KILL, restart: unless-stopped, healthcheck: {test: 'true', interval: 1s}";
-
-	private static final String SPREAD = "networks: {default: {labels: {dockermod.placement: spread}}}";
-
-	private static final String POSTGRES = "postgres:17-alpine";
-
-	private final List<String> purges = new ArrayList<>();
-
-	@TempDir
-	private Path folder;
-
-	@BeforeEach
-	void prepare() {
-		assumeTrue(Lab.hasLandlock());
-		MoveLab.clear();
-		MoveLab.forgetLostProjects();
-		MoveLab.withRepository(this.folder, "restic init");
-	}
-
-	@AfterEach
-	void clean() {
-		repair();
-		node1.send("POST", "/cluster/backups/nightly?expected=false");
-		node1.send("POST", "/cluster/backups/successors", "{\"node3\": \"node3\"}");
-		this.purges.forEach((path) -> await(90).untilAsserted(() -> {
-			Answer answer = node1.send("POST", path);
-			assertThat(answer.status()).as(answer.text()).isEqualTo(404);
-		}));
-		MoveLab.clear();
-		lab.docker("node1", "rmi", POSTGRES);
-	}
+class DeadHostLabTests extends AbstractDeadHostLabTests {
 
 	@Test
 	void onlyTheRestoredDatabaseAnswersAfterAPowerCutAndTheReturnOfItsHost() throws IOException {
@@ -257,130 +212,6 @@ class DeadHostLabTests extends LabTests {
 		assertThat(problems("data-.*")).contains("node3/notes_data").doesNotContain("node2/");
 	}
 
-	@Test
-	@Tag("release-outages")
-	void secondRecoveryIgnoresTheBackupsOfAReplacedHostThatRunsOnApart() throws IOException {
-		deploy(node1, "notes", "node3",
-				"services: {db: {IDLE, volumes: ['data:/d'], labels: {dockermod.backup: live}}}\nvolumes: {data: {}}");
-		sh("notes-db-1", "echo old >/d/rows");
-		run(0, "backups run --hourly");
-		lose("cut");
-		await(30).until(() -> node1.send("POST", "/cluster/backups/lease?holder=backup,node2,2026-01-01T03:00:00Z,1")
-			.json()
-			.path("acquired")
-			.asBoolean());
-		assertThat(run(0, "nodes recover node3 --successor node2 --yes")).contains("A backup is under way");
-		sh("notes-db-1", "echo new >/d/rows");
-		await(90).until(() -> runOnNode3("nodes").lines().filter((line) -> line.contains(" lost")).count() == 2);
-		assertThat(runOnNode3("backups run --hourly")).contains("The cluster has replaced node3").endsWith("status 4");
-		assertThat(run(0, "backups run --hourly --unless-done")).doesNotContain("has just saved");
-		await(30).untilAsserted(() -> assertThat(problems("replaced-host")).contains("node3", "switch that host off"));
-		assertThat(runOnNode3("backups run")).endsWith("status 4");
-		assertThat(run(0, "backups -p notes --format {{.Node}},{{.Result}}").lines()).containsExactly("node3,complete",
-				"node3,replaced", "node2,complete", "node3,replaced");
-		lab.run("kill-host", "node2");
-		await(90).until(() -> node1.stateOf("node2").equals("lost"));
-		run(0, "nodes recover node2 --yes");
-		assertThat(sh("notes-db-1", "cat /d/rows")).isEqualTo("new");
-		lab.run("heal", "node3");
-		repair();
-		run(0, "backups run");
-		await(30).untilAsserted(() -> assertThat(problems("replaced-host")).isEmpty());
-		assertThat(run(0, "backups -p notes --format {{.Node}},{{.Result}}").lines()).containsExactly("node3,complete",
-				"node2,complete", "node3,replaced", "node1,complete");
-	}
-
-	@Test
-	@Tag("release-outages")
-	void repeatedRecoveryFailsUntilEachProjectRunsAndKeepsItsSuccessor() throws IOException {
-		String file = "services: {db: {IDLE, volumes: ['data:/d'], %s}}\nvolumes: {data: {}}";
-		deploy(node1, "site", "node3", file.formatted("ports: ['18080:80']"));
-		deploy(node1, "pinned", "node3",
-				file.formatted("ports: ['18081:80'], environment: ['constraint:node==node3']"));
-		sh("pinned-db-1", "echo rows >/d/rows");
-		run(0, "backups run");
-		lose("kill-host");
-		MoveLab.onDaemon("node2", "run -d --name seen -p 18080:80 busybox sleep 100000");
-		// no list shows the port of a container in the host's network
-		MoveLab.onDaemon("node2", "run -d --name unseen --network host busybox httpd -f -p 18081");
-		assertThat(run(0, "nodes recover node3 --dry-run")).contains("node1 would take the place");
-		assertThat(run(4, "nodes recover node3 --successor node2 --yes")).contains("seen has the port 18080/tcp",
-				"--successor node1", "pinned does not run");
-		assertThat(run(4, "nodes recover node3 --successor node1 --yes")).contains("node2 keeps the place")
-			.containsPattern("site .* node1 +restored")
-			.doesNotContain("are back");
-		MoveLab.onDaemon("node2", "run --rm -v pinned_data:/d busybox sh -c", "echo later >>/d/rows");
-		MoveLab.onDaemon("node2", "rm -f seen unseen");
-		assertThat(run(0, "nodes recover node3 --yes")).contains("are back").doesNotContain("different times");
-		assertThat(MoveLab.onDaemon("node2", "exec pinned-db-1 cat /d/rows").lines()).containsExactly("rows", "later");
-		DeployLab.docker("stop", "pinned-db-1");
-		assertThat(run(0, "nodes recover node3 --yes")).doesNotContain("Restoring");
-	}
-
-	@Test
-	@Tag("release-outages")
-	void returnAfterAnIncompleteRecoveryIsAProblemWhoseRemedyJoinsBothHomes() throws IOException {
-		String file = "services: {db: {IDLE, volumes: ['data:/d']}%s}\nvolumes: {data: {}, files: {}}";
-		deploy(node1, "notes", "node3", file.formatted(""));
-		run(0, "backups run");
-		DeployLab notes = deploy(node1, "notes", "node3", file.formatted(", store: {IDLE, volumes: ['files:/d']}"));
-		sh("notes-store-1", "echo only >/d/rows");
-		lose("kill-host");
-		assertThat(run(4, "nodes recover node3 --successor node2 --yes")).contains("lacks the volume notes_files");
-		sh("notes-db-1", "echo newer >/d/rows");
-		repair();
-
-		await(90).untilAsserted(() -> assertThat(problems("project-split")).contains("the volume notes_files",
-				"'dockermod projects remove --on node3 notes'", "move --volume NAME node2"));
-		run(0, "projects remove --on node3 notes");
-		run(0, "move --volume notes_files node2");
-		assertThat(notes.deploy("--from-checkout", "--pull", "never")).contains("on node2");
-		assertThat(sh("notes-store-1", "cat /d/rows")).isEqualTo("only");
-		assertThat(sh("notes-db-1", "cat /d/rows")).isEqualTo("newer");
-		await(60).untilAsserted(() -> assertThat(problems("project-split|data-lost")).isEmpty());
-		assertThat(run(0, "projects")).containsOnlyOnce("notes");
-	}
-
-	private void lose(String verb) {
-		breaks(verb, "node3");
-		await(90).until(() -> Stream.of(node1, node2).allMatch((node) -> node.stateOf("node3").equals("lost")));
-	}
-
-	private DeployLab deploy(LabNode client, String name, String home, String compose) throws IOException {
-		DeployLab project = new DeployLab(this.folder.resolve(name), client);
-		this.purges
-			.add("/cluster/projects/" + name + "/purge?volumes=true" + (client.equals(node1) ? "" : "&owner=ann"));
-		project.write("compose.yaml", compose.replace("IDLE", IDLE).replace("SPREAD", SPREAD));
-		project.deploy("--from-checkout", "--pull", "never", "--on", home);
-		return project;
-	}
-
-	private String run(int status, String words) {
-		Dockermod command = Dockermod.run(node1, Map.of("RESTIC_REPOSITORY", this.folder + "/repository",
-				"RESTIC_CACHE_DIR", this.folder + "/cache", "RESTIC_PASSWORD", "test"), words.split(" ", -1));
-		assertThat(command.status()).as(command.toString()).isEqualTo(status);
-		return command.out() + command.err();
-	}
-
-	/** Also works while its link is cut. */
-	private String runOnNode3(String words) {
-		return lab
-			.run("shell", "node3", "env", "RESTIC_REPOSITORY=" + this.folder + "/repository",
-					"RESTIC_CACHE_DIR=" + this.folder + "/cache", "RESTIC_PASSWORD=test", "sh", "-c",
-					"dockermod " + words + " 2>&1; echo status $?")
-			.strip();
-	}
-
-	private static String problems(String kinds) {
-		return node1.send("GET", "/cluster/problems")
-			.json()
-			.path("problems")
-			.valueStream()
-			.filter((one) -> one.path("kind").asString().matches(kinds))
-			.map(JsonNode::toString)
-			.collect(Collectors.joining());
-	}
-
 	/** Returns the new name of a volume, as the problem tells it. */
 	private static String setAside(String volume) {
 		String problems = problems("data-set-aside");
@@ -395,10 +226,6 @@ class DeadHostLabTests extends LabTests {
 
 	private static String sql(String container, String statement) {
 		return DeployLab.docker("exec", container, "psql", "-U", "postgres", "-qAtc", statement);
-	}
-
-	private static String sh(String container, String script) {
-		return DeployLab.docker("exec", container, "sh", "-c", script);
 	}
 
 }
