@@ -13,10 +13,10 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ProjectHomes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.problems.Problem;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * and the services that were lost with it.
  */
 record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex resources, ContainerIndex containers,
-		LastBackups backups, Clock clock) implements ProblemSource {
+		ProjectDirectory directory, LastBackups backups, Clock clock) implements ProblemSource {
 
 	private static final int MOST_NAMED = 10;
 
@@ -139,8 +139,7 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 				|| part.containers().stream().noneMatch(LostPart.Container::replaced)) {
 			return Stream.empty();
 		}
-		Set<NodeName> homes = new ProjectHomes(this.nodes, this.containers, this.resources)
-			.ofData(part.project().key());
+		Set<NodeName> homes = this.directory.homesOfData(part.project());
 		return homes.stream()
 			.filter((other) -> homes.contains(host) && !other.equals(host)
 					&& !part.otherHomes().contains(other.value()))

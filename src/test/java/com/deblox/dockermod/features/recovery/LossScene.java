@@ -100,8 +100,8 @@ final class LossScene {
 		HostInventory inventory = new HostInventory(this.directory, this.index, this.resources, this.catalog,
 				placement);
 		this.watch = new LossWatch(this.nodes, inventory, this.parts, this.holds, mock());
-		this.problems = new LossProblems(this.nodes, this.parts, this.watch, this.resources, this.index, this.backups,
-				clock);
+		this.problems = new LossProblems(this.nodes, this.parts, this.watch, this.resources, this.index, this.directory,
+				this.backups, clock);
 		HostProbes probes = mock();
 		given(probes.nodes()).willReturn(this.nodes);
 		this.report = new LossReport(inventory, this.parts, this.problems, probes);

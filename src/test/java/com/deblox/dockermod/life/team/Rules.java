@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The rules that must hold after each step. A lost row breaks them at once. For all else,
  * the cluster gets time to settle.
  */
-record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, Visitor visitor, DueRuns runs) {
+record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageReader visitor, DueRuns runs) {
 
 	private static final int SETTLING_SECONDS = 150;
 
@@ -114,7 +114,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, Visito
 				.filter((one) -> one.host().equals(host) && one.runs("web"))
 				.forEach((one) -> assertThat(OverlayLab.in(host, one.id(), "timeout 10 wget -qO- admin").output())
 					.as("what " + one + " gets without a node")
-					.isEqualToIgnoringNewLines(Visitor.ADMIN));
+					.isEqualToIgnoringNewLines(PageReader.ADMIN));
 		};
 	}
 

@@ -53,7 +53,7 @@ final class TeamLife {
 		this.terminal = terminal;
 		this.team = new Team(this.hosts, terminal);
 		this.rules = new Rules(this.team, this.hosts, terminal,
-				new RowWriter(this.team.project("site"), this.hosts, terminal), new Visitor(this.hosts, terminal),
+				new RowWriter(this.team.project("site"), this.hosts, terminal), new PageReader(this.hosts, terminal),
 				new DueRuns(this.team.project("reports")));
 	}
 
@@ -66,7 +66,7 @@ final class TeamLife {
 			Hosts.renew();
 		}
 		MoveLab.withRepository(this.terminal.folder(), "restic init");
-		try (RowWriter client = this.rules.client(); Visitor visitor = this.rules.visitor()) {
+		try (RowWriter client = this.rules.client(); PageReader visitor = this.rules.visitor()) {
 			client.start();
 			visitor.start();
 			for (Step step : steps) {

@@ -19,7 +19,7 @@ import com.deblox.dockermod.lab.LabTests;
  * Asks the site's nginx for the pages of two services all the time. A request may fail
  * for a while, but it must never get the page of the other service. Thread-safe.
  */
-final class Visitor implements AutoCloseable {
+final class PageReader implements AutoCloseable {
 
 	static final int PORT = 18090;
 
@@ -43,7 +43,7 @@ final class Visitor implements AutoCloseable {
 
 	private volatile List<String> proxies = List.of();
 
-	Visitor(Hosts hosts, Terminal terminal) {
+	PageReader(Hosts hosts, Terminal terminal) {
 		this.hosts = hosts;
 		this.terminal = terminal;
 	}
