@@ -11,6 +11,7 @@ final class WrongSettingRows {
 			dockermod.bus.max-sessions | 0 | is 0: use 1 to 5000
 			dockermod.bus.max-sessions | many | is many: use a whole number
 			dockermod.cluster-address | my cluster | is 'my cluster': use letters, digits, '_', '.' and '-', at most 64
+			dockermod.compose.build-cache | 1KB | is 1024B: use at least 1MB
 			dockermod.compose.folder | stacks | is stacks: use an absolute path
 			dockermod.compose.max-files | 0 | is 0: use a number from 1 to 100000
 			dockermod.compose.max-size | 1KB | is 1024B: use a size from 1MB to 10GB

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
@@ -17,12 +18,12 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
  * of another project. A deploy refuses such a path only if it is new. It answers from
  * memory.
  */
-public record SharedDataFolders(ProjectStore store, ProjectPlaces places) implements ProblemSource {
+public record SharedDataFolders(ProjectStore store, ProjectDirectory directory,
+		ProjectPlaces places) implements ProblemSource {
 
 	@Override
 	public List<Problem> problems() {
-		List<StoredProject> all = this.places.directory()
-			.all()
+		List<StoredProject> all = this.directory.all()
 			.stream()
 			.flatMap((entry) -> Stream.ofNullable(this.store.find(entry.id())))
 			.toList();
