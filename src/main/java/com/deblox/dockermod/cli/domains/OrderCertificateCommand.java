@@ -1,19 +1,12 @@
 package com.deblox.dockermod.cli.domains;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -36,9 +29,6 @@ public final class OrderCertificateCommand implements Callable<Integer> {
 
 	/** Longer than the node's time for a pull and an order. */
 	private static final Duration TIME = Duration.ofMinutes(35);
-
-	private static final Pattern VARIABLE = Pattern
-		.compile("(?:export\\s+)?([A-Za-z_]\\w*)\\s*=\\s*+(?:([\"'])(.*)\\2|(?![\"'])(.*))");
 
 	private final Invocation parent;
 
@@ -77,9 +67,7 @@ public final class OrderCertificateCommand implements Callable<Integer> {
 		this.names.forEach(body.putArray("names")::add);
 		this.resolvers.forEach(body.putArray("resolvers")::add);
 		if (this.envFile != null) {
-			variablesIn(new String(IngressCommand.read(this.envFile).getBytes(StandardCharsets.ISO_8859_1),
-					StandardCharsets.UTF_8))
-				.forEach(body.putObject("variables")::put);
+			ProviderVariables.read(this.envFile).forEach(body.putObject("variables")::put);
 		}
 		String order = " a certificate for " + String.join(", ", this.names) + " through " + this.provider;
 		ask(PATH.with("preview", "true"), body);
@@ -95,26 +83,6 @@ public final class OrderCertificateCommand implements Callable<Integer> {
 				.printNow("Only an ingress host serves and renews it: choose one with 'dockermod ingress add NODE'.");
 		}
 		return ExitStatus.SUCCESS;
-	}
-
-	/**
-	 * Unlike compose, this expands no {@code $} in a token, and quotes no line in an
-	 * error.
-	 */
-	static Map<String, String> variablesIn(String text) {
-		Map<String, String> variables = new TreeMap<>();
-		List<String> lines = text.lines().map(String::strip).toList();
-		for (int i = 0; i < lines.size(); i++) {
-			Matcher line = VARIABLE.matcher(lines.get(i));
-			if (line.matches()) {
-				variables.put(line.group(1), Objects.requireNonNullElse(line.group(3), line.group(4)));
-			}
-			else if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
-				throw new CommandException(ExitStatus.FAILED, "Line " + (i + 1)
-						+ " of the env file is wrong: write each variable as NAME=VALUE, in a line of its own");
-			}
-		}
-		return variables;
 	}
 
 	private JsonNode ask(DockerPath path, JsonNode body) {
