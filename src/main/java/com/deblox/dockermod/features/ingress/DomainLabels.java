@@ -24,10 +24,11 @@ import tools.jackson.databind.JsonNode;
  * @param owner its verified owner
  * @param routes one for each address; none if its labels do not count
  * @param mistake what is wrong with the labels, if anything
+ * @param named the addresses that can be read, also if there is a mistake
  */
-record DomainLabels(String owner, List<Route> routes, @Nullable IngressException mistake) {
+record DomainLabels(String owner, List<Route> routes, @Nullable IngressException mistake, List<SiteAddress> named) {
 
-	static final DomainLabels NONE = new DomainLabels("", List.of(), null);
+	static final DomainLabels NONE = new DomainLabels("", List.of(), null, List.of());
 
 	private static final int LAST_PORT = 65_535;
 
@@ -59,12 +60,25 @@ record DomainLabels(String owner, List<Route> routes, @Nullable IngressException
 					}
 				}
 			}
-			return new DomainLabels(container.owner(),
-					parse(labels, container.config().path("ExposedPorts").propertyNames()), null);
+			List<Route> routes = parse(labels, container.config().path("ExposedPorts").propertyNames());
+			return new DomainLabels(container.owner(), routes, null, routes.stream().map(Route::site).toList());
 		}
 		catch (IngressException ex) {
-			return new DomainLabels(container.owner(), List.of(), ex);
+			return new DomainLabels(container.owner(), List.of(), ex, readableSites(container, isRequested));
 		}
+	}
+
+	private static List<SiteAddress> readableSites(ContainerDetails container, Predicate<String> isRequested) {
+		return container.labels()
+			.propertyNames()
+			.stream()
+			.filter((label) -> SiteLabels.includes(label) && label.startsWith(Labels.DOMAIN))
+			.limit(MOST_NAMES + 1)
+			.filter(isRequested)
+			.flatMap((label) -> SiteAddress.readableIn(container.label(label)))
+			.distinct()
+			.limit(SiteAddress.MOST)
+			.toList();
 	}
 
 	List<SiteAddress> sites() {

@@ -30,6 +30,7 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
+import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -111,15 +112,14 @@ final class LocalReplicas {
 		this.labels.keySet().retainAll(ids);
 		Optional.ofNullable(this.store.report(this.self)).ifPresent(this.ports::resume);
 		this.ports.retain(ids);
-		Map<Claimant, Long> claims = this.store.reports()
-			.flatMap((report) -> report.replicas().stream())
-			.collect(Collectors.toMap((replica) -> new Claimant(replica.owner(), replica.project(), replica.site()),
-					Replica::claimed, Math::min));
+		Map<Claimant, Long> claims = claims();
 		List<Replica> replicas = new ArrayList<>();
 		List<IngressProblem> problems = new ArrayList<>();
+		List<Replica> broken = new ArrayList<>();
 		Map<String, Integer> counts = new HashMap<>();
 		for (ContainerSummary container : containers) {
 			DomainLabels asked = this.labels.computeIfAbsent(container.id(), this::readLabels);
+			int before = replicas.size();
 			try {
 				if (!asked.owner().isEmpty()
 						&& counts.merge(asked.owner(), asked.sites().size(), Integer::sum) > MOST_OF_OWNER) {
@@ -135,8 +135,12 @@ final class LocalReplicas {
 				problems.add(ex.toProblem(Subject.SITE, this.self, container.name(), null,
 						Instant.ofEpochSecond(container.created()))
 					.withOwner(asked.owner()));
+				if (replicas.size() == before) {
+					broken.addAll(closedReplicasOf(container, asked, claims));
+				}
 			}
 		}
+		replicas.addAll(belowWildcards(broken, counts));
 		this.rules = rulesOf(replicas, containers);
 		if (this.snapshot == null) {
 			// a replica that serves without a route port must not lose its route
@@ -159,6 +163,13 @@ final class LocalReplicas {
 				ownAddresses(), this.ports.last());
 		this.snapshot = now;
 		return now;
+	}
+
+	private Map<Claimant, Long> claims() {
+		return this.store.reports()
+			.flatMap((report) -> report.replicas().stream())
+			.collect(Collectors.toMap((replica) -> new Claimant(replica.owner(), replica.project(), replica.site()),
+					Replica::claimed, Math::min));
 	}
 
 	/** Lists the networks, those first that most ingress hosts reach. */
@@ -200,19 +211,43 @@ final class LocalReplicas {
 			.collect(Collectors.toSet());
 		boolean isReady = isRunning
 				&& Stream.of("(health: starting)", "(unhealthy)").noneMatch(container.statusText()::contains);
-		String project = ContainerEntry.indexed(container.label(Labels.PROJECT));
-		String service = project.isEmpty() ? TemporaryName.original(container.name())
-				: ContainerEntry.indexed(container.label(Labels.SERVICE));
 		return asked.routes()
 			.stream()
 			.filter((route) -> findObstacle(asked.owner(), route.site()).isEmpty())
-			.map((route) -> new Replica(container.id(), this.self.value(), asked.owner(), project, service,
-					route.site(),
-					claims.getOrDefault(new Claimant(asked.owner(), project, route.site()), container.created()),
-					isRunning ? endpointOf(container, networks, route.port(), taken) : null,
-					isReady && route.middlewares().isEmpty(), new Replica.Guard(route.middlewares(), isReady),
-					route.options(), TemporaryName.isRetired(container.name())))
+			.map((route) -> replicaOf(container, asked.owner(), route, claims,
+					isRunning ? endpointOf(container, networks, route.port(), taken) : null, isReady))
 			.toList();
+	}
+
+	/** Describes a container that cannot serve as if it were stopped. */
+	private List<Replica> closedReplicasOf(ContainerSummary container, DomainLabels asked, Map<Claimant, Long> claims) {
+		Replica.Options options = new Replica.Options(ProtocolProbe.HTTP, false);
+		return asked.named()
+			.stream()
+			.filter((site) -> findObstacle(asked.owner(), site).isEmpty())
+			.map((site) -> replicaOf(container, asked.owner(), new DomainLabels.Route(site, 0, List.of(), options),
+					claims, null, false))
+			.toList();
+	}
+
+	private List<Replica> belowWildcards(List<Replica> broken, Map<String, Integer> counts) {
+		return broken.isEmpty() ? broken
+				: broken.stream()
+					.filter(new VacantDomains(this.sites.all())::mustClose)
+					.filter((replica) -> replica.owner().isEmpty()
+							|| counts.merge(replica.owner(), 1, Integer::sum) <= MOST_OF_OWNER)
+					.toList();
+	}
+
+	private Replica replicaOf(ContainerSummary container, String owner, DomainLabels.Route route,
+			Map<Claimant, Long> claims, Replica.@Nullable Endpoint endpoint, boolean isReady) {
+		String project = ContainerEntry.indexed(container.label(Labels.PROJECT));
+		String service = project.isEmpty() ? TemporaryName.original(container.name())
+				: ContainerEntry.indexed(container.label(Labels.SERVICE));
+		return new Replica(container.id(), this.self.value(), owner, project, service, route.site(),
+				claims.getOrDefault(new Claimant(owner, project, route.site()), container.created()), endpoint,
+				isReady && route.middlewares().isEmpty(), new Replica.Guard(route.middlewares(), isReady),
+				route.options(), TemporaryName.isRetired(container.name()));
 	}
 
 	private void checkSites(DomainLabels asked) {

@@ -74,6 +74,18 @@ record SiteAddress(String domain, String path) {
 		return (names.isEmpty() ? Stream.of(label) : names.stream()).map(SiteAddress::parse).distinct().toList();
 	}
 
+	/** Reads those parts of a label that are right. */
+	static Stream<SiteAddress> readableIn(String label) {
+		return Stream.of(label.strip().split("[,\\s]+", MOST + 1)).limit(MOST).flatMap((part) -> {
+			try {
+				return Stream.of(parse(part));
+			}
+			catch (IllegalArgumentException ex) {
+				return Stream.empty();
+			}
+		});
+	}
+
 	private static SiteAddress parse(String text) {
 		int slash = (text + "/").indexOf('/');
 		return new SiteAddress(toAscii(text.substring(0, slash).toLowerCase(Locale.ROOT)).replaceFirst("\\.$", ""),

@@ -35,6 +35,16 @@ record VacantDomains(Map<String, List<Site>> byDomain) {
 			.toList();
 	}
 
+	/**
+	 * Whether a container that cannot serve must still have its site, because a wildcard
+	 * would answer in its place. It takes no name from another project.
+	 */
+	boolean mustClose(Replica broken) {
+		String domain = broken.site().domain();
+		return !over(domain).isEmpty()
+				&& at(domain).stream().allMatch((site) -> site.replicas().getFirst().sharesProjectWith(broken));
+	}
+
 	private boolean isBelowOtherProject(String domain) {
 		return over(domain).stream()
 			.anyMatch((wildcard) -> at(domain).stream()

@@ -27,11 +27,20 @@ class DomainLabelsTests {
 		this.labels.put(Labels.PORT, "80").put(Caller.OWNER, "ada");
 		assertThat(read())
 			.isEqualTo(new DomainLabels("", List.of(new DomainLabels.Route(new SiteAddress("shop.test", ""), 80,
-					List.of(), new Replica.Options("http", false))), null));
+					List.of(), new Replica.Options("http", false))), null, SiteAddress.parseAll("shop.test")));
 		assertThat(DomainLabels.of(this.container, Labels.PORT::equals).sites()).isEmpty();
 		assertThat(DomainLabels.of(this.container, Labels.DOMAIN::equals).mistake()).hasMessageContaining("no port");
 		this.labels.put(Labels.ONE_OFF, "True");
 		assertThat(read().sites()).isEmpty();
+	}
+
+	@Test
+	void mistakeLeavesTheAddressesThatTheContainerItselfNames() {
+		this.labels.put(Labels.DOMAIN, "shop.test,https://wrong.test")
+			.put(Labels.DOMAIN + ".api", "shop.test/api")
+			.put(Labels.DOMAIN + ".image", "image.test");
+		assertThat(DomainLabels.of(this.container, (label) -> !label.endsWith(".image")).named())
+			.isEqualTo(SiteAddress.parseAll("shop.test,shop.test/api"));
 	}
 
 	@Test

@@ -107,6 +107,16 @@ class SitesTests extends ServedApi {
 	}
 
 	@Test
+	void containerThatCannotServeClosesOnlyAFreeNameBelowAWildcard() {
+		publish(replica("", "saas", WILDCARD, 2), replica("", "shop", SHOP, 2));
+		assertThat(Stream
+			.of(replica("", "free", "free.example.test", 1), replica("", "shop", SHOP + "/api", 1),
+					replica("", "rival", SHOP, 1), replica("", "apart", "other.test", 1))
+			.filter(new VacantDomains(this.sites.all())::mustClose)).extracting(Replica::project)
+			.containsExactly("free", "shop");
+	}
+
+	@Test
 	void wildcardOfAUserNeedsAGrantOfAllItsNames() {
 		publish(replica("ada", "saas", WILDCARD, 1));
 		this.store.putGrant(SHOP, "ada");
