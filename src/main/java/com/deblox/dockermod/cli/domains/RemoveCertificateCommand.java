@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.domains;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.Deadline;
@@ -41,17 +42,29 @@ public final class RemoveCertificateCommand implements Callable<Integer> {
 	@Override
 	public Integer call() throws InterruptedException {
 		if (this.dryRun) {
+			findWildcard().ifPresent((wildcard) -> {
+				throw new CommandException(ExitStatus.FAILED, "The certificate would stay, because the site " + wildcard
+						+ " needs it: remove its containers first");
+			});
 			return this.ingress.preview("have no certificate of yours for " + this.name);
 		}
 		// the node refuses the removal for such a wildcard, so other orders would be
 		// wasted
-		if (!this.force && dependents().stream()
-			.noneMatch((each) -> CliJson.text(each, "domain").startsWith("*") && each.has("problem"))) {
+		if (!this.force && findWildcard().isEmpty()) {
 			orderSuccessors();
 		}
 		this.ingress.ask("DELETE", DockerPath.of("cluster", "ingress", "certificates", this.name), null);
 		this.ingress.parent().out().printNow("Your certificate for " + this.name + " is removed.");
 		return ExitStatus.SUCCESS;
+	}
+
+	/** Finds a wildcard that gets no other certificate. */
+	private Optional<String> findWildcard() {
+		return dependents().stream()
+			.filter((each) -> each.has("problem"))
+			.map((each) -> CliJson.text(each, "domain"))
+			.filter((domain) -> domain.startsWith("*"))
+			.findFirst();
 	}
 
 	private void orderSuccessors() throws InterruptedException {

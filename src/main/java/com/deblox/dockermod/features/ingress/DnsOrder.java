@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -57,13 +56,16 @@ record DnsOrder(List<String> names, String provider, Map<String, String> variabl
 	static DnsOrder of(JsonNode body, String accountKey) {
 		List<String> names = DockerFormat.texts(body.path("names"))
 			.stream()
-			.map((name) -> name.toLowerCase(Locale.ROOT))
+			.flatMap(DnsOrder::namesIn)
 			.distinct()
 			.toList();
 		check(!names.isEmpty() && names.size() <= SiteAddress.MOST,
 				"An order needs from 1 to " + SiteAddress.MOST + " names");
-		names.forEach((name) -> check(SiteAddress.isDomainOrWildcard(name), "\"" + BadRequests.shown(name)
-				+ "\" is no domain: write it in ASCII, as in shop.example.com or *.shop.example.com"));
+		int wait = body.path("propagationWait").asInt(0);
+		check((long) wait * names.size() < LegoHelper.TIME.toSeconds(),
+				"lego would wait " + wait + " seconds for each of " + names.size()
+						+ " names, but an order must end within " + LegoHelper.TIME.toMinutes()
+						+ " minutes: shorten the wait, or order fewer names");
 		String provider = body.path("provider").asString("");
 		check(provider.matches("[a-z0-9-]{1,64}"),
 				"\"" + BadRequests.shown(provider) + "\" is no name of a DNS provider: use lego's, such as cloudflare");
@@ -78,7 +80,20 @@ record DnsOrder(List<String> names, String provider, Map<String, String> variabl
 					"A variable is wrong: give each a name of letters, digits and '_', and a text as its value");
 			variables.put(name, value.asString());
 		});
-		return new DnsOrder(names, provider, variables, resolvers, body.path("propagationWait").asInt(0), accountKey);
+		return new DnsOrder(names, provider, variables, resolvers, wait, accountKey);
+	}
+
+	/** Accepts each spelling that a label does. */
+	private static Stream<String> namesIn(String text) {
+		List<SiteAddress> addresses;
+		try {
+			addresses = SiteAddress.parseAll(text);
+		}
+		catch (IllegalArgumentException ex) {
+			throw BadRequests.badRequest("A name is wrong, because " + ex.getMessage()
+					+ ": write it as in shop.example.com or *.shop.example.com");
+		}
+		return addresses.stream().map(SiteAddress::domain);
 	}
 
 	private static void check(boolean isRight, String message) {

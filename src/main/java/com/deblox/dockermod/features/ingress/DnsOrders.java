@@ -92,6 +92,12 @@ final class DnsOrders {
 						: present == null || present.isDue(now)) {
 					renew(order, (attempt != null) ? attempt : new Attempt(0, 0, null, null), now);
 				}
+				else if (attempt != null && attempt.problem() == null) {
+					// it has neither a result, nor does it run here
+					fail(order, attempt,
+							new IngressException("it was interrupted", "check whether a node or its host has stopped"),
+							now);
+				}
 			}
 			finally {
 				this.running.unlock();
@@ -103,20 +109,26 @@ final class DnsOrders {
 		StoredOrders orders = this.store.orders();
 		long retry = now.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(before.orders(), MOST_DOUBLINGS)))
 			.getEpochSecond();
-		if (!orders.putAttempt(order, before.next(before.orders() + 1, retry, before.problem()))) {
+		Attempt attempt = before.next(before.orders() + 1, retry, before.problem());
+		if (!orders.putAttempt(order, attempt)) {
 			return;
 		}
 		try {
 			orders.putRenewed(order, obtain(order));
 		}
 		catch (IngressException ex) {
-			IngressException failure = new IngressException("its renewal has failed, because " + ex.what(),
-					ex.fix() + ". The nodes try again at " + Instant.ofEpochSecond(retry)
-							+ ", or at once after 'dockermod certificates renew " + SiteAddress.quoted(order.name())
-							+ "'. To change the variables, run 'dockermod certificates order' again");
-			orders.putAttempt(order, before.next(before.orders() + 1, retry,
-					failure.toProblem(Subject.CERTIFICATE, this.self, order.name(), before.problem(), now)));
+			fail(order, attempt, ex, now);
 		}
+	}
+
+	private void fail(DnsOrder order, Attempt attempt, IngressException cause, Instant now) {
+		IngressException failure = new IngressException("its renewal has failed, because " + cause.what(),
+				cause.fix() + ". The nodes try again at " + Instant.ofEpochSecond(attempt.retry())
+						+ ", or at once after 'dockermod certificates renew " + SiteAddress.quoted(order.name())
+						+ "'. To change the variables, run 'dockermod certificates order' again");
+		this.store.orders()
+			.putAttempt(order, attempt.next(attempt.orders(), attempt.retry(),
+					failure.toProblem(Subject.CERTIFICATE, this.self, order.name(), attempt.problem(), now)));
 	}
 
 	private SiteCertificate obtain(DnsOrder order) {

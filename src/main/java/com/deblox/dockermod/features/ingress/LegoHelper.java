@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
@@ -80,19 +79,27 @@ final class LegoHelper implements DnsOrders.Issuer {
 		String[] result = run(script(order, email, variables), variables).split("\n", 2);
 		String output = (result.length > 1) ? result[1] : "";
 		if (!result[0].equals("0")) {
-			throw new IngressException(
-					"lego has ended with the status " + result[0] + " (" + lastLines(DnsOrder.mask(output, variables))
-							+ ")",
-					result[0].equals(TERMINATED)
-							? "it must end within " + TIME.toMinutes()
-									+ " minutes, so order fewer names, or shorten its waits"
-							: "check the provider's name, its variables and the DNS records");
+			throw failure(result[0], output, variables);
 		}
 		List<X509Certificate> chain = Pem.certificates(String.join("\n", PemBlocks.certificates(output)));
 		if (chain.isEmpty()) {
 			throw new IngressException("lego has written no certificate", checkImage());
 		}
 		return SiteCertificate.of(SiteCertificate.OWN, chain, SiteCertificate.privateKey(output));
+	}
+
+	static IngressException failure(String status, String log, Map<String, String> variables) {
+		String fix = variables.keySet()
+			.stream()
+			.filter((name) -> name.endsWith("_FILE") && log.contains(name))
+			.findFirst()
+			.map((name) -> "lego cannot read your files, so replace " + name
+					+ " with a variable that has the credential as its value")
+			.orElse("check the provider's name, its variables and the DNS records");
+		return new IngressException(
+				"lego has ended with the status " + status + " (" + lastLines(DnsOrder.mask(log, variables)) + ")",
+				status.equals(TERMINATED) ? "it must end within " + TIME.toMinutes()
+						+ " minutes, so order fewer names, or shorten its waits" : fix);
 	}
 
 	private String run(String script, Map<String, String> variables) {
@@ -140,9 +147,9 @@ final class LegoHelper implements DnsOrders.Issuer {
 
 	/**
 	 * It prints lego's status, and then the chain with its key, or else the end of the
-	 * log.
+	 * log. lego's standard output has only a notice about its account's folder.
 	 */
-	private String script(DnsOrder order, String email, Map<String, String> variables) {
+	String script(DnsOrder order, String email, Map<String, String> variables) {
 		URI directory = this.properties.acmeDirectory();
 		List<String> words = new ArrayList<>(List.of("--path=/tmp", "--accept-tos", "--server=" + directory,
 				"--email=" + email, "--dns=" + order.provider()));
@@ -160,7 +167,7 @@ final class LegoHelper implements DnsOrders.Issuer {
 		return """
 				cd /tmp && mkdir -p %1$s && printf %%s %2$s >%1$s/%3$s.key && printf %%s %4$s >ca.pem || exit 1
 				(%5$s
-				exec timeout %6$d /lego %7$s) </dev/null >log 2>&1
+				exec timeout %6$d /lego %7$s) </dev/null >/dev/null 2>log
 				status=$?
 				echo $status
 				if [ $status = 0 ]; then cat certificates/%8$s.crt certificates/%8$s.key; else tail -n 200 log; fi
@@ -196,12 +203,8 @@ final class LegoHelper implements DnsOrders.Issuer {
 			.map((line) -> TIME_STAMP.matcher(line).replaceFirst("").replaceAll("\\p{Cntrl}", " ").strip())
 			.filter((line) -> !line.isEmpty())
 			.toList();
-		// a notice about the account comes before the first of them
-		List<String> run = lines.subList(
-				IntStream.range(0, lines.size()).filter((i) -> lines.get(i).startsWith("[INFO]")).findFirst().orElse(0),
-				lines.size());
-		List<String> errors = run.stream().filter((line) -> !line.startsWith("[INFO]")).distinct().toList();
-		List<String> shown = errors.isEmpty() ? run : errors;
+		List<String> errors = lines.stream().filter((line) -> !line.startsWith("[INFO]")).distinct().toList();
+		List<String> shown = errors.isEmpty() ? lines : errors;
 		String text = String.join(" ", shown.subList(Math.max(0, shown.size() - LAST_LINES), shown.size()));
 		return text.substring(Math.max(0, text.length() - LONGEST_ERROR));
 	}

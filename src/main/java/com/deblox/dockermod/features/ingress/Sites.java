@@ -295,9 +295,17 @@ public final class Sites {
 		}
 		return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), certificate.warningTime(),
 				"its certificate is valid only until " + Instant.ofEpochSecond(certificate.end()),
-				(certificate.source().equals(SiteCertificate.OWN) && this.store.orders().of(certificate) == null)
-						? "add a newer one with 'dockermod certificates add', and remove this one if 'dockermod ingress' still lists it"
-						: "check with 'dockermod ingress' that a host is serving, which then renews it");
+				remedyFor(certificate));
+	}
+
+	private String remedyFor(SiteCertificate ending) {
+		DnsOrder order = this.store.orders().of(ending);
+		if (order == null && ending.source().equals(SiteCertificate.OWN)) {
+			return "add a newer one with 'dockermod certificates add', and remove this one if 'dockermod ingress' still lists it";
+		}
+		return (order != null && this.store.orders().problemOf(order).isPresent())
+				? "its order fails, and 'dockermod problems' tells an administrator why"
+				: "check with 'dockermod ingress' that a host is serving, which then renews it";
 	}
 
 	/** The state of an ingress host. The proxy of a lost node may still serve. */

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
@@ -29,10 +30,18 @@ record StoredOrders(IngressStore store) {
 		return certificate.source().equals(SiteCertificate.OWN) ? find(certificate.names().getFirst()) : null;
 	}
 
+	/** It also replaces an order that has the same names with another first one. */
 	void put(DnsOrder order, SiteCertificate certificate) {
 		this.store.putOwn(order.name(), certificate);
 		this.store.putOnDisk(ORDER + order.name(), order);
 		this.store.putOnDisk(ATTEMPT + order.name(), null);
+		all()
+			.filter((other) -> !other.name().equals(order.name())
+					&& Set.copyOf(other.names()).equals(Set.copyOf(order.names())))
+			.forEach((other) -> {
+				end(other.name());
+				this.store.putOwn(other.name(), null);
+			});
 	}
 
 	void putRenewed(DnsOrder order, SiteCertificate certificate) {
@@ -81,7 +90,11 @@ record StoredOrders(IngressStore store) {
 	}
 
 	Stream<IngressProblem> problems() {
-		return all().flatMap((order) -> Optional.ofNullable(attempt(order)).map(Attempt::problem).stream());
+		return all().flatMap((order) -> problemOf(order).stream());
+	}
+
+	Optional<IngressProblem> problemOf(DnsOrder order) {
+		return Optional.ofNullable(attempt(order)).map(Attempt::problem);
 	}
 
 }

@@ -99,7 +99,56 @@ class DnsOrdersTests extends ServedApi {
 		assertThatThrownBy(() -> runsAfter(Duration.ofDays(60))).hasMessage("dead");
 		accept();
 		assertThat(runsAfter(DnsOrders.TIME)).isEqualTo(2);
+		assertThat(this.sites.problems()).singleElement()
+			.extracting(IngressProblem::reason)
+			.asString()
+			.contains("it was interrupted", "certificates renew");
 		assertThat(runsAfter(Duration.ofHours(1))).isEqualTo(3);
+		assertThat(this.sites.problems()).isEmpty();
+	}
+
+	@Test
+	void ownerOfASiteLearnsNearTheEndThatItsOrderFails() {
+		order();
+		this.store.putGrant(NAME, "ada");
+		this.store.publish(new IngressEntry.Report("node1",
+				List.of(new Replica("id", "node1", "ada", "shop", "web", new SiteAddress(NAME, ""), 1, null, false,
+						new Replica.Guard(List.of(), false), null, null)),
+				true, List.of(), List.of(), null, null, null, null));
+		refuse();
+		runsAfter(Duration.ofDays(80));
+		assertThat(this.sites.problems()).filteredOn((problem) -> problem.owner().equals("ada"))
+			.singleElement()
+			.extracting(IngressProblem::fix)
+			.asString()
+			.contains("its order fails");
+	}
+
+	@Test
+	void orderReplacesOneWithTheSameNamesInAnotherSequence() {
+		SiteCertificate certificate = IngressBeans.certificate(SiteCertificate.OWN, NAME, this.clock.instant());
+		for (String names : List.of("a.test,b.test", "c.test,a.test", "b.test,a.test")) {
+			this.store.orders().put(request(names, 0), certificate);
+		}
+		assertThat(this.store.orders().all()).extracting(DnsOrder::name).containsExactly("b.test", "c.test");
+		assertThat(this.store.ownCertificates()).hasSize(2);
+	}
+
+	@Test
+	void requestAcceptsTheSpellingsOfALabel() {
+		assertThat(request("B\u00fccher.test., *.shop.test/api", 0).names()).containsExactly("xn--bcher-kva.test",
+				NAME);
+	}
+
+	@Test
+	void requestWhenItsWaitsOutlastTheOrderIsRefused() {
+		assertThat(request("a.test", 600).propagationWait()).isEqualTo(600);
+		assertThatThrownBy(() -> request("a.test,*.a.test", 600)).hasMessageContaining("must end within 20 minutes");
+	}
+
+	private static DnsOrder request(String names, int wait) {
+		return DnsOrder.of(JsonMapper.shared()
+			.valueToTree(Map.of("names", List.of(names), "provider", "exec", "propagationWait", wait)), "key");
 	}
 
 	@Test

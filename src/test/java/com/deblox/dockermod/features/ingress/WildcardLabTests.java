@@ -53,7 +53,8 @@ class WildcardLabTests extends AbstractIngressLabTests {
 		assertThat(early.toString()).contains("dockermod certificates order \"" + this.wildcard + "\" --dns");
 		Dockermod refused = order("wrong-lab-token", this.wildcard, this.shop);
 		assertThat(refused.status()).isOne();
-		assertThat(refused.toString()).contains("DNS refuses the token [LAB_DNS_TOKEN]").doesNotContain("lab-token");
+		assertThat(refused.toString()).contains("DNS refuses the token [LAB_DNS_TOKEN]")
+			.doesNotContain("lab-token", "secure backup");
 		assertThat(run("certificates")).doesNotContain(this.shop);
 
 		Dockermod ordered = order(TOKEN, this.wildcard, this.shop);
@@ -68,6 +69,9 @@ class WildcardLabTests extends AbstractIngressLabTests {
 		assertThat(Dockermod.run(node1, "certificates", "remove", this.wildcard).toString())
 			.contains("needs this certificate");
 		assertSecret(began);
+		serve("portless", "node1", "status." + this.shop, "");
+		await(30).until(() -> run("domains").contains("status." + this.shop));
+		visitor.await(node3, "status." + this.shop, "/", "no available server");
 
 		String tenant = "ada." + this.shop;
 		// after this renewal, node2 does not die in the middle of the next one
