@@ -22,11 +22,10 @@ import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.util.FileSystemUtils;
 
 /**
  * Points the docker command at the node of this command, with its identity, whichever

@@ -6,13 +6,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -124,7 +122,8 @@ public final class IssuedTokens implements TokenRegister {
 		}
 		Instant issued = nextIssue(person.name());
 		Duration whole = life.truncatedTo(ChronoUnit.SECONDS);
-		String id = person.name() + TokenRecord.SEPARATOR + (renewable ? TokenRecord.RENEWABLE : "") + randomId();
+		String id = person.name() + TokenRecord.SEPARATOR + (renewable ? TokenRecord.RENEWABLE : "")
+				+ TokenRecord.randomId();
 		return new SignedToken(id, person, issued, issued.plus(whole), renewable ? whole : null);
 	}
 
@@ -189,10 +188,6 @@ public final class IssuedTokens implements TokenRegister {
 	Instant nextIssue(String name) {
 		TokenRecord all = this.revoked.get(name);
 		return (all != null) ? later(now(), all.token().issued().plusSeconds(1)) : now();
-	}
-
-	static String randomId() {
-		return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);
 	}
 
 	Issued register(SignedToken token, @Nullable CertificateAuthority authority) {

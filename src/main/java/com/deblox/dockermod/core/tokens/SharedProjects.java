@@ -66,7 +66,7 @@ public final class SharedProjects {
 		Instant expires = (own != null && own.expires().isBefore(issued.plus(life))) ? own.expires()
 				: issued.plus(life);
 		String id = ((own != null) ? own.id() + TokenRecord.OF_SHARE : name + TokenRecord.SEPARATOR)
-				+ IssuedTokens.randomId();
+				+ TokenRecord.randomId();
 		return new SignedToken(id, Caller.reader(name, project), issued, expires);
 	}
 

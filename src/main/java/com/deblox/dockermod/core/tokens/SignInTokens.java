@@ -29,7 +29,7 @@ public final class SignInTokens {
 	 */
 	public IssuedTokens.Issued issue(Caller person, Duration life, @Nullable String formerId) {
 		String digits = (formerId != null) ? formerId.substring(formerId.indexOf(MARK) + MARK.length())
-				: IssuedTokens.randomId();
+				: TokenRecord.randomId();
 		Instant issued = this.tokens.nextIssue(person.name());
 		return this.tokens.sign(describe(person, digits, issued, issued.plusSeconds(life.toSeconds())));
 	}

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.core.tokens;
 
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.concurrent.ThreadLocalRandom;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.cluster.membership.CompactFields;
@@ -30,6 +32,11 @@ public record TokenRecord(SignedToken token, boolean revoked) {
 	public TokenRecord {
 		// the shared map and the file do not keep the time of a renewal
 		token = new SignedToken(token.id(), token.caller(), token.issued(), token.expires());
+	}
+
+	/** Returns the random part of a new id. */
+	static String randomId() {
+		return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);
 	}
 
 	/**

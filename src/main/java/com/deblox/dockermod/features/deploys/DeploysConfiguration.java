@@ -43,7 +43,6 @@ import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.server.security.RoleRights;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

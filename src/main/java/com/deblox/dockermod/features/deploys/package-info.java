@@ -21,5 +21,4 @@
 package com.deblox.dockermod.features.deploys;
 
 import org.jspecify.annotations.NullMarked;
-
 import org.springframework.modulith.ApplicationModule;

@@ -17,9 +17,8 @@ import com.deblox.dockermod.server.rest.MessageField;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.web.BadRequests;
-import tools.jackson.databind.JsonNode;
-
 import org.springframework.web.util.UriUtils;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An administrator's order of a certificate through the DNS challenge, which the nodes

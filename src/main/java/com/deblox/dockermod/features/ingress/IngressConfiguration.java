@@ -9,7 +9,6 @@ import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.requests.LogCollector;
-
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

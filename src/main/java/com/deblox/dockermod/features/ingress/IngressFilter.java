@@ -31,9 +31,8 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.features.ingress.probes.InputRules;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.beans.factory.ObjectProvider;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers other nodes with the access log of this host and its part of the

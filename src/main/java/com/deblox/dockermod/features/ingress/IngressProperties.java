@@ -5,7 +5,6 @@ import java.nio.file.Path;
 
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 

@@ -28,10 +28,9 @@ import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.server.security.Pem;
+import org.springframework.beans.factory.annotation.Qualifier;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
  * Runs lego 4 for one order, in a helper container of its image. The secrets go through

@@ -32,7 +32,6 @@ import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**

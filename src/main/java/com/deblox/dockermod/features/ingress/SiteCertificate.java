@@ -23,7 +23,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.outgoing.PemBlocks;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.web.BadRequests;
-
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**

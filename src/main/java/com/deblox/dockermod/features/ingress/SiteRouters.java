@@ -12,9 +12,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
-import tools.jackson.databind.node.ObjectNode;
-
 import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes the routers, services and middlewares of the sites into a {@link TraefikFile}.

@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.bytes.Sha256;
+import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.http.HttpStatus;
 
 /**
  * The dynamic configuration of Traefik. It is JSON, which Traefik reads as YAML.

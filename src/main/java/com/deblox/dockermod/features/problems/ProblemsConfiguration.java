@@ -32,7 +32,6 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import com.deblox.dockermod.server.rest.ApiController;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -52,9 +52,8 @@ import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
 import com.deblox.dockermod.features.snapshots.Snapshots;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.util.unit.DataSize;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;

@@ -1,28 +1,18 @@
 package com.deblox.dockermod.features.ingress;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.discovery.HazelcastSettings;
-import com.deblox.dockermod.cluster.discovery.OldestRelease;
-import com.deblox.dockermod.cluster.membership.TestClock;
-import com.deblox.dockermod.cluster.membership.TestNode;
-import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
-import com.deblox.dockermod.frontends.api.ServedApi;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,34 +22,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
 
-/**
- * Tests who gets a domain, and when it gets a certificate, on a real store with a fake
- * CA.
- */
-class SitesTests extends ServedApi {
-
-	private static final String SHOP = "shop.example.test";
-
-	private static final String WILDCARD = "*.example.test";
+/** Tests who gets a domain, and when it gets a certificate. */
+class SitesTests extends AbstractSitesTests {
 
 	private static final String SMALL = "{\"compress\": {}}";
-
-	private final TestClock clock = new TestClock();
-
-	private final FakeIssuer issuer = new FakeIssuer();
-
-	private IngressStore store;
-
-	private Sites sites;
-
-	@BeforeEach
-	void open() throws IOException {
-		this.store = new IngressBeans().ingressStore(this.node, this.clock);
-		this.store.addHosts(List.of(this.node.nodes.self()), null);
-		this.sites = new Sites(this.store, this.node.nodes, IndexFixtures.index(IndexFixtures.containers("node1")),
-				this.clock);
-		publish(replica("", "shop", SHOP, 1));
-	}
 
 	@Test
 	void firstProjectKeepsItsAddress() {
@@ -90,74 +56,6 @@ class SitesTests extends ServedApi {
 		assertThat(serving()).containsExactly("hidden", "login");
 		assertThat(this.sites.all()).extracting(Site::owner).containsExactly("", "ada");
 		assertThat(problems()).contains("another owner has the address");
-	}
-
-	@Test
-	void wildcardOfTheAdministratorsKeepsItsTenantsAndTakesNoEarlierName() {
-		this.store.putGrant(WILDCARD, "ada");
-		publish(replica("", "saas", WILDCARD, 2), replica("ada", "early", "early.example.test", 1),
-				replica("ada", "tenant", SHOP, 3), replica("ada", "path", WILDCARD + "/login", 3));
-		assertThat(serving()).containsExactly("saas", "early");
-		assertThat(obstacles("ada", "tenant", SHOP)).contains("ada may not use " + SHOP);
-		assertThat(obstacles("ada", "path", WILDCARD + "/login")).contains("the administrators use " + WILDCARD);
-		assertThat(obstacles("ada", "early", "early.example.test")).isEmpty();
-		assertThat(obstacles("", "saas", WILDCARD)).contains("ada would lose early.example.test");
-		this.store.putGrant(SHOP, "ada");
-		assertThat(serving()).containsExactly("saas", "early", "tenant");
-	}
-
-	@Test
-	void containerThatCannotServeClosesOnlyAFreeNameBelowAWildcard() {
-		publish(replica("", "saas", WILDCARD, 2), replica("", "shop", SHOP, 2));
-		assertThat(Stream
-			.of(replica("", "free", "free.example.test", 1), replica("", "shop", SHOP + "/api", 1),
-					replica("", "rival", SHOP, 1), replica("", "apart", "other.test", 1))
-			.filter(new VacantDomains(this.sites.all())::mustClose)).extracting(Replica::project)
-			.containsExactly("free", "shop");
-	}
-
-	@Test
-	void wildcardOfAUserNeedsAGrantOfAllItsNames() {
-		publish(replica("ada", "saas", WILDCARD, 1));
-		this.store.putGrant(SHOP, "ada");
-		assertThat(serving()).isEmpty();
-		assertThat(obstacles("ada", "saas", WILDCARD)).contains("domains grant \"*.example.test\" ada");
-		this.store.putGrant(WILDCARD, "ada");
-		assertThat(serving()).containsExactly("saas");
-	}
-
-	@Test
-	void wildcardCausesNoOrderAndNeedsACertificateUnlessItIsPrivate() throws InterruptedException {
-		publish(replica("", "saas", WILDCARD, 1), replica("", "apps", "*.apps.internal", 1));
-		assertThat(obstacles("", "apps", "*.apps.internal")).isEmpty();
-		assertThat(ordersAfter(Duration.ZERO)).isZero();
-		assertThat(this.store.certificatesFor(Stream.of())).flatMap(SiteCertificate::names)
-			.containsExactly("*.apps.internal");
-		String command = "dockermod certificates order \"*.example.test\" --dns";
-		assertThat(problems()).contains(command);
-		assertThat(obstacles("", "saas", WILDCARD)).contains(command);
-		this.store.putOwn(WILDCARD, IngressBeans.certificate(SiteCertificate.OWN, WILDCARD, this.clock.instant()));
-		assertThat(problems() + obstacles("", "saas", WILDCARD)).isEmpty();
-		assertThat(ordersAfter(Duration.ofDays(100))).isZero();
-		assertThat(obstacles("", "saas", WILDCARD)).contains(command);
-	}
-
-	@Test
-	@Slow
-	void wildcardIsRefusedBesideAnOlderNode() {
-		try (TestNode own = TestNode.start("own", null);
-				TestNode _ = TestNode.start("old", own, (config) -> config.getMemberAttributeConfig()
-					.setAttribute(HazelcastSettings.CAPABILITIES, String.join(",", OldestRelease.CAPABILITIES)))) {
-			this.sites = new Sites(this.store, own.nodes, IndexFixtures.index(IndexFixtures.containers("own")),
-					this.clock);
-			assertThat(obstacles("", "apps", "*.apps.internal")).contains("knows no wildcards: upgrade old");
-			assertThat(obstacles("", "apps", "a.apps.internal")).isEmpty();
-		}
-	}
-
-	private String obstacles(String owner, String project, String domain) {
-		return String.join(" ", new SitePlans(this.store, this.sites).findObstacles(
-				new SitePlans.Service(owner, project, IngressBeans.labels("domain=" + domain), null, (host) -> true)));
 	}
 
 	@Test
@@ -392,54 +290,6 @@ class SitesTests extends ServedApi {
 	private static Replica guarded(Replica.@Nullable Guard guard) {
 		return new Replica("id", "node1", "", "shop", "web", new SiteAddress(SHOP, ""), 1, null, guard == null, guard,
 				null, null);
-	}
-
-	/** Each call has new renewals, as after a restart. */
-	private int ordersAfter(Duration time) throws InterruptedException {
-		this.clock.goOn(time);
-		for (Site site : this.sites.all()) {
-			new Renewals(this.store, this.issuer, this.node.nodes.self(), this.clock).renewIfDue(site);
-		}
-		return this.issuer.orders;
-	}
-
-	private List<String> serving() {
-		return this.sites.all().stream().flatMap((site) -> site.replicas().stream()).map(Replica::project).toList();
-	}
-
-	private String problems() {
-		return this.sites.problems().stream().map(IngressProblem::reason).collect(Collectors.joining(" "));
-	}
-
-	private void publish(Replica... replicas) {
-		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of(), List.of(), null, null,
-				null, null));
-	}
-
-	private static Replica replica(String owner, String project, String site, long claimed) {
-		return new Replica(owner + project, "node1", owner, project, "web", SiteAddress.parseAll(site).getFirst(),
-				claimed, null, false, new Replica.Guard(List.of(), false), null, null);
-	}
-
-	private final class FakeIssuer implements Renewals.Issuer {
-
-		private int orders;
-
-		private @Nullable IngressException failure;
-
-		@Override
-		public void check(String domain, IngressEntry.Account account) {
-		}
-
-		@Override
-		public SiteCertificate order(String domain, IngressEntry.Account account) {
-			this.orders++;
-			if (this.failure != null) {
-				throw this.failure;
-			}
-			return IngressBeans.certificate(SiteCertificate.ACME, domain, SitesTests.this.clock.instant());
-		}
-
 	}
 
 }

@@ -83,9 +83,6 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -94,6 +91,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -107,7 +106,7 @@ import static org.mockito.Mockito.mock;
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
 @MockitoBean(types = { NightlyBackups.class, BackupSetups.class, ReplacedHosts.class, RunLease.class, CopyRemoval.class,
-		LossReport.class, LostParts.class })
+		LossReport.class, LostParts.class, Branches.class })
 public abstract class ServedApi {
 
 	/** Selects the caller, in the form that nodes send to each other. */
@@ -343,11 +342,6 @@ public abstract class ServedApi {
 
 		@Bean
 		Snapshots snapshots() {
-			return mock();
-		}
-
-		@Bean
-		Branches branches() {
 			return mock();
 		}
 

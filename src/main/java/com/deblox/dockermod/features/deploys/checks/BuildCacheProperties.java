@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys.checks;
 
 import com.deblox.dockermod.base.settings.WrongSettingException;
-
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;

@@ -28,12 +28,11 @@ import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.LostReplicas;
 import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Filters the requests of compose while it creates and starts some replicas of one
