@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # The commands of the helpers that follow git repositories. The helper has no capabilities, and /tmp and /etc are in its memory.
 set -euo pipefail
-export HOME=/tmp LC_ALL=C.UTF-8 GIT_TERMINAL_PROMPT=0 GIT_ALLOW_PROTOCOL=https:ssh GIT_CONFIG_NOSYSTEM=1 GIT_LITERAL_PATHSPECS=1
-CHECKOUT=/tmp/checkout
+export HOME=${TMPDIR:-/tmp} LC_ALL=C.UTF-8 GIT_TERMINAL_PROMPT=0 GIT_ALLOW_PROTOCOL=https:ssh GIT_CONFIG_NOSYSTEM=1 GIT_LITERAL_PATHSPECS=1
+CHECKOUT=$HOME/checkout
 
 fail() {
   echo "$*" >&2
@@ -61,7 +61,13 @@ command_keys() {
 command_head() {
   local refs commit ref
   sign_in
-  refs=$(timeout 40 "${git[@]}" ls-remote -- "$1" "refs/heads/$2") || fail "Git cannot read $1."
+  # The post-quantum exchange of OpenSSH 9 would take two thirds of a check's CPU time, and only the ids of commits travel here.
+  GIT_SSH_COMMAND+=' -o KexAlgorithms=^curve25519-sha256'
+  if ! refs=$(timeout 40 "${git[@]}" ls-remote -- "$1" "refs/heads/$2" 2>"$keys/errors"); then
+    ! grep -q 'Host key verification failed' "$keys/errors" ||
+      fail "Host key verification failed for $1: if you know that its server has new keys, connect again with --new-host-key."
+    fail "$(<"$keys/errors")"$'\n'"Git cannot read $1."
+  fi
   while read -r commit ref; do
     [[ $ref != "refs/heads/$2" ]] || { echo "$commit" && return; }
   done <<<"$refs"
@@ -71,14 +77,14 @@ command_head() {
 # fetch URL BRANCH checks the branch out, and prints its commit. Nothing in the repository runs: git copies no hooks and no settings.
 command_fetch() {
   sign_in
-  timeout 600 "${git[@]}" clone --quiet --depth 1 --no-tags --template= --branch "$2" -- "$1" $CHECKOUT || fail "Git cannot fetch $1."
-  git -C $CHECKOUT rev-parse HEAD
+  timeout 600 "${git[@]}" clone --quiet --depth 1 --no-tags --template= --branch "$2" -- "$1" "$CHECKOUT" || fail "Git cannot fetch $1."
+  git -C "$CHECKOUT" rev-parse HEAD
 }
 
 # examine FOLDER PATH... prints a digest of the contents of all these paths.
 command_examine() {
   local found
-  cd $CHECKOUT
+  cd "$CHECKOUT"
   [[ $1 == . || $(git cat-file -t "HEAD:$1" 2>/dev/null) == tree ]] || fail "The commit has no folder $1."
   found=$(git ls-files --stage -- "$@" | sed -n 's/^160000 [^\t]*\t//p')
   [[ -z $found ]] || fail "Submodules are not supported, and ${found%%$'\n'*} is one: commit its files, or deploy from CI."
@@ -89,8 +95,8 @@ command_examine() {
 
 # deploy FOLDER COMMAND... runs the command in that folder of the checkout.
 command_deploy() {
-  mkdir -p /tmp/.docker
-  echo '{"cliPluginsExtraDirs": ["/plugins"]}' >/tmp/.docker/config.json
+  mkdir -p ~/.docker
+  echo '{"cliPluginsExtraDirs": ["/plugins"]}' >~/.docker/config.json
   cd "$CHECKOUT/$1"
   # the variables of a compose file must not depend on this script
   unset SCRIPT GIT_LITERAL_PATHSPECS

@@ -82,7 +82,7 @@ class ModularityTests {
 	@Test
 	void newCodeAsksTheDirectoryOfProjects() throws IOException {
 		assertThat(usersOutsideTheIndex("Labels\\.HOME")).isSubsetOf("DockerEvent", "ContainerRow", "NetworkRoutes",
-				"NetworkCreate", "HostVolumes", "ComposeUpFilter", "Takeover", "MovePlanner", "TargetBuilder",
+				"NetworkCreate", "HostVolumes", "ComposeProject", "Takeover", "MovePlanner", "TargetBuilder",
 				"OneOffCommand", "ServicePlacement", "StatusCommand", "EventLines", "OwnerLabel", "Locations",
 				"SingleCreate");
 		assertThat(usersOutsideTheIndex("\\bProjectHomes\\b")).isSubsetOf("ProjectDirectory", "HoldScopes", "Placement",

@@ -33,6 +33,14 @@ public final class ComposeProject {
 		return ProjectName.of(caller.ownerOfNew(object.label(Caller.OWNER)), object.label(Labels.PROJECT)).key();
 	}
 
+	/**
+	 * Whether compose itself creates a replica. A spec with the home label comes from a
+	 * tool such as Watchtower, which copies the labels of an existing container.
+	 */
+	public static boolean isNewReplica(CreateRequest spec) {
+		return spec.label(Labels.ONE_OFF).equals("False") && !spec.hasLabel(Labels.HOME);
+	}
+
 	/** Returns the name of a project, for a message to its owner. */
 	static String name(String project) {
 		return ProjectName.ofKey(project).name();

@@ -114,7 +114,7 @@ public final class ComposeUpFilter implements EngineFilter {
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
 		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec)
-				|| !isNewReplica(new CreateRequest(spec))) {
+				|| !ComposeProject.isNewReplica(new CreateRequest(spec))) {
 			return next.execute(request);
 		}
 		this.missing.locations().nameOwner(spec, request.caller());
@@ -129,14 +129,6 @@ public final class ComposeUpFilter implements EngineFilter {
 					ComposeUpRollbacks.finalName(request));
 			return this.leftovers.replace(replaced, () -> next.execute(request));
 		});
-	}
-
-	/**
-	 * Whether compose itself creates a replica. A spec with the home label comes from a
-	 * tool such as Watchtower, which copies the labels of an existing container.
-	 */
-	private static boolean isNewReplica(CreateRequest spec) {
-		return spec.label(Labels.ONE_OFF).equals("False") && !spec.hasLabel(Labels.HOME);
 	}
 
 	/**

@@ -66,6 +66,9 @@ final class Checker {
 		if (followed.isPaused()) {
 			throw DataHost.refusal("The branch " + source.branch() + " is " + followed.describe());
 		}
+		// this stores nothing, which would replace the check of the new home after a
+		// split
+		checkNotCutOff(name);
 		try {
 			String head = this.helpers.shared().head(source);
 			if (again || !head.equals(followed.check().seen())) {
@@ -89,6 +92,13 @@ final class Checker {
 		Followed after = this.store.get(name);
 		if (!after.check().waitsFor().isEmpty() || after.check().attemptIn(GitCheck.State.FAILED).isPresent()) {
 			throw DataHost.refusal("In the branch " + source.branch() + ", " + after.describe());
+		}
+	}
+
+	private void checkNotCutOff(ProjectName name) {
+		if (this.states.mayRunElsewhere(ProjectId.at(name, this.self))) {
+			throw DataHost.refusal(this.self + " reaches fewer than half of the nodes, and the others may have failed "
+					+ name.name() + " over: bring them back, or unregister those that are gone for good");
 		}
 	}
 
@@ -122,6 +132,7 @@ final class Checker {
 	private void attempt(GitSource source, GitHelper helper, boolean again, boolean mayStart, RunOutput output) {
 		String commit = helper.fetch(source);
 		this.store.refresh();
+		checkNotCutOff(source.name());
 		Followed followed = this.store.get(source.name());
 		if (followed.isPaused() || !followed.source().id().equals(source.id())
 				|| !this.states.findHome(source).equals(Optional.of(this.self))) {

@@ -18,9 +18,11 @@ record GitAddress(boolean isSsh, String host, int port) {
 	private static final Pattern URL = Pattern
 		.compile("(?<scheme>https|ssh)://(?<user>" + USER + ")?" + HOST + "(:(?<port>\\d{1,5}))?/" + PATH);
 
-	private static final Pattern SHORT = Pattern.compile(USER + HOST + ":(?!-)" + PATH);
+	private static final Pattern SHORT = Pattern.compile(USER + HOST + ":(?!-|//)" + PATH);
 
 	private static final int LONGEST = 500;
+
+	private static final int LAST_PORT = 65_535;
 
 	static GitAddress parse(String text) {
 		Matcher url = URL.matcher(text);
@@ -30,9 +32,9 @@ record GitAddress(boolean isSsh, String host, int port) {
 		}
 		if (text.length() <= LONGEST && url.matches()) {
 			boolean isSsh = url.group("scheme").equals("ssh");
-			if (!isSsh || url.group("user") != null) {
-				return new GitAddress(isSsh, hostOf(url),
-						Integer.parseInt(Objects.requireNonNullElse(url.group("port"), isSsh ? "22" : "443")));
+			int port = Integer.parseInt(Objects.requireNonNullElse(url.group("port"), isSsh ? "22" : "443"));
+			if ((!isSsh || url.group("user") != null) && port > 0 && port <= LAST_PORT) {
+				return new GitAddress(isSsh, hostOf(url), port);
 			}
 		}
 		// the text can have a password

@@ -1,153 +1,51 @@
 package com.deblox.dockermod.features.git;
 
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.features.helpers.DataHost;
-import com.deblox.dockermod.features.helpers.HelperCommand;
-import com.deblox.dockermod.features.helpers.HelperContainer;
-import org.springframework.core.io.ClassPathResource;
-import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A container that runs the commands of {@code git.sh}. It has this host's programs, so
- * no image must be published. It has no capabilities, and writes only to its memory.
- */
-final class GitHelper implements AutoCloseable {
+/** Runs the commands of {@code git.sh}, and reads their output. */
+record GitHelper(Shell shell) implements AutoCloseable {
 
-	private static final String SOCKET = "/run/node.sock";
+	private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
 
-	private static final String JAVA = System.getProperty("java.home");
-
-	private static final Path JAR = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
-
-	/** The programs and the CAs, on Debian and on Red Hat. */
-	private static final List<String> OF_HOST = List.of("/usr", "/bin", "/lib", "/lib64", "/etc/alternatives",
-			"/etc/ssl/certs", "/etc/pki/tls/certs", "/etc/pki/ca-trust", "/etc/crypto-policies");
-
-	private static final long MEMORY = 1L << 30;
-
-	private static final int MOST_PROCESSES = 1024;
-
-	private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40,64}");
-
-	/** Longer than the command waits for its turn, builds and deploys. */
-	private static final HelperCommand.Limit DEPLOY_TIME = new HelperCommand.Limit(Duration.ofHours(4),
-			"the speed of its builds");
-
-	private final HelperContainer container;
-
-	private final Runnable end;
-
-	private GitHelper(HelperContainer container, Runnable end) {
-		this.container = container;
-		this.end = end;
-	}
-
-	/**
-	 * Starts a helper.
-	 * @param files further files of the host, by their paths in the helper
-	 * @param end removes it
-	 */
-	static GitHelper start(DataHost host, String work, Map<String, Path> files, Runnable end) {
-		ObjectNode spec = HelperContainer.idleContainer(host).put("User", "65534:65534");
-		// as the first process, bash collects the programs that have lost their parents
-		spec.putArray("Cmd").add("bash").add("-c").add("sleep infinity & wait");
-		spec.withArrayProperty("Env").add("SCRIPT=" + readScript());
-		ObjectNode config = spec.putObject("HostConfig")
-			.put("NetworkMode", "bridge")
-			.put("ReadonlyRootfs", true)
-			.put("Memory", MEMORY)
-			.put("PidsLimit", MOST_PROCESSES);
-		config.putArray("CapDrop").add("ALL");
-		config.putArray("SecurityOpt").add("no-new-privileges");
-		config.putObject("Tmpfs").put("/etc", "uid=65534,size=1m").put("/tmp", "exec,uid=65534,size=600m");
-		Map<String, Path> mounts = new TreeMap<>(files);
-		programs().filter(Files::exists).forEach((path) -> mounts.put(path.toString(), path));
-		mounts.forEach((target, source) -> config.withArrayProperty("Mounts")
-			.addObject()
-			.put("Type", "bind")
-			.put("Source", realPath(source).toString())
-			.put("Target", target)
-			.put("ReadOnly", true));
-		try {
-			return new GitHelper(HelperContainer.start(HelperContainer.of(host, work, "git"), work, spec), end);
-		}
-		catch (DaemonError ex) {
-			throw DataHost.refusal(host.name() + " cannot start a helper with its own programs (" + ex.getMessage()
-					+ "). If its node runs in a container, install the package there, or deploy from CI");
-		}
-	}
-
-	private static Stream<Path> programs() {
-		// Debian's Java has links to its settings
-		Path settings = realPath(Path.of(JAVA, "conf/security/java.security"));
-		return Stream.concat(OF_HOST.stream().map(Path::of), Stream.of(Path.of(JAVA), JAR, JAR.resolveSibling("lib"),
-				settings.startsWith("/etc") ? Path.of("/").resolve(settings.subpath(0, 2)) : Path.of(JAVA)));
-	}
-
-	/** Returns the files that a deploy needs. */
-	static Map<String, Path> filesOfDeploy(Path socket, Path compose) {
-		Map<String, Path> files = new TreeMap<>(Map.of(SOCKET, socket, "/plugins/docker-compose", compose,
-				"/plugins/docker-buildx", compose.resolveSibling("docker-buildx")));
-		files.values().removeIf(Files::notExists);
-		return files;
-	}
-
-	private static Path realPath(Path path) {
-		try {
-			return path.toRealPath();
-		}
-		catch (IOException ex) {
-			// the daemon names the path, if it lacks it, too
-			return path;
-		}
-	}
-
-	private static String readScript() {
-		try {
-			return new ClassPathResource("git.sh").getContentAsString(StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	boolean isRunning() {
-		ContainerDetails found = this.container.host().client().find(this.container.name());
-		return found != null && found.hasProcess();
-	}
+	private static final int KEY_FILES = 4;
 
 	/** Fails if a program is missing. For ssh, it returns a new key and the server's. */
 	GitSource.Access prepare(GitAddress server) {
-		open(false, List.of("probe")).text();
-		if (!server.isSsh()) {
-			return new GitSource.Access("", "", "", "", "", "");
+		this.shell.run(List.of("probe"), "");
+		return server.isSsh()
+				? readKeys(this.shell.run(List.of("keys", server.host(), String.valueOf(server.port())), ""))
+				: new GitSource.Access("", "", "", "", "", "");
+	}
+
+	static GitSource.Access readKeys(String output) {
+		try {
+			List<String> parts = Stream.of(output.split(" ", -1))
+				.map((part) -> new String(Base64.getDecoder().decode(part), StandardCharsets.UTF_8))
+				.toList();
+			if (parts.size() == KEY_FILES && parts.stream().noneMatch(String::isBlank)) {
+				return new GitSource.Access(parts.get(0), parts.get(1).strip(), parts.get(2), parts.get(3).strip(), "",
+						"");
+			}
 		}
-		List<String> parts = Stream
-			.of(open(false, List.of("keys", server.host(), String.valueOf(server.port()))).text().split(" ", -1))
-			.map((part) -> new String(Base64.getDecoder().decode(part), StandardCharsets.UTF_8))
-			.toList();
-		return new GitSource.Access(parts.get(0), parts.get(1).strip(), parts.get(2), parts.get(3).strip(), "", "");
+		catch (IllegalArgumentException ex) {
+			// the message would show a part of the private key
+		}
+		throw DataHost
+			.refusal("The keys of the connection are incomplete: check the host's ssh-keygen and ssh-keyscan");
 	}
 
 	/** Returns the newest commit of the branch. */
@@ -168,13 +66,14 @@ final class GitHelper implements AutoCloseable {
 					variable("NO_PROXY"))
 			.map((part) -> Base64.getEncoder().encodeToString(part.getBytes(StandardCharsets.UTF_8)) + "\n")
 			.collect(Collectors.joining());
-		String commit = open(true, List.of(command, source.url(), source.branch()))
-			.feed(new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), (bytes) -> {
-			});
-		if (!COMMIT.matcher(commit).matches()) {
-			throw DataHost.refusal("Git has named no commit for the branch " + source.branch());
+		return readCommit(this.shell.run(List.of(command, source.url(), source.branch()), lines), source.branch());
+	}
+
+	static String readCommit(String output, String branch) {
+		if (!COMMIT.matcher(output).matches()) {
+			throw DataHost.refusal("Git has named no commit for the branch " + branch);
 		}
-		return commit;
+		return output;
 	}
 
 	private static String variable(String name) {
@@ -185,18 +84,16 @@ final class GitHelper implements AutoCloseable {
 	 * Returns a digest of the watched files. It fails if the commit cannot be deployed.
 	 */
 	String examine(GitSource source) {
-		return open(false, Stream.concat(Stream.of("examine", source.path()), source.watch().stream()).toList()).text();
+		return this.shell.run(Stream.concat(Stream.of("examine", source.path()), source.watch().stream()).toList(), "");
 	}
 
 	/** Runs {@code dockermod deploy}, and returns whether it has succeeded. */
 	boolean deploy(GitSource source, Consumer<String> output) {
-		List<String> words = new ArrayList<>(List.of("deploy", source.path(), JAVA + "/bin/java",
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Ddockermod.command=true", "-jar",
-				JAR.toString(), "--node=unix://" + SOCKET, "deploy", "--from-checkout", "--max-wait=3600",
-				"--project-name=" + source.project().name()));
+		List<String> words = new ArrayList<>(
+				List.of("deploy", "--from-checkout", "--max-wait=3600", "--project-name=" + source.project().name()));
 		words.addAll(source.options());
 		try (BufferedReader lines = new BufferedReader(
-				new InputStreamReader(open(false, words).within(DEPLOY_TIME), StandardCharsets.UTF_8))) {
+				new InputStreamReader(this.shell.runDockermod(source.path(), words), StandardCharsets.UTF_8))) {
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
 				output.accept(line);
 			}
@@ -208,15 +105,27 @@ final class GitHelper implements AutoCloseable {
 		}
 	}
 
-	private HelperCommand open(boolean hasInput, List<String> words) {
-		return new HelperCommand(this.container.host(), this.container.name(), hasInput,
-				Stream.concat(Stream.of("bash", "-c", "eval \"$SCRIPT\"", "git"), words.stream()).toList(),
-				words.getFirst().equals("deploy") ? "The deploy" : "Git");
-	}
-
 	@Override
 	public void close() {
-		this.end.run();
+		this.shell.close();
+	}
+
+	/** Where the script runs. Tests run it without a container. */
+	interface Shell {
+
+		boolean isRunning();
+
+		/** Returns the output of a command, or throws with its errors. */
+		String run(List<String> words, String input);
+
+		/**
+		 * Starts {@code dockermod} in a folder of the checkout. Its output throws at the
+		 * end if it has failed.
+		 */
+		InputStream runDockermod(String folder, List<String> arguments);
+
+		void close();
+
 	}
 
 }

@@ -44,7 +44,7 @@ final class GitHelpers {
 
 	synchronized GitHelper shared() {
 		GitHelper helper = this.shared;
-		if (helper == null || !helper.isRunning()) {
+		if (helper == null || !helper.shell().isRunning()) {
 			release();
 			helper = start(Map.of());
 			this.shared = helper;
@@ -70,7 +70,7 @@ final class GitHelpers {
 						UnaryOperator.identity())) {
 			// on the host, the closed folder protects it
 			Files.setPosixFilePermissions(folder.socket(), PosixFilePermissions.fromString("rw-rw-rw-"));
-			try (GitHelper helper = start(GitHelper.filesOfDeploy(folder.socket(), Path.of(this.compose.find())))) {
+			try (GitHelper helper = start(GitContainer.filesOfDeploy(folder.socket(), Path.of(this.compose.find())))) {
 				work.accept(helper);
 			}
 		}
@@ -82,7 +82,8 @@ final class GitHelpers {
 	private GitHelper start(Map<String, Path> files) {
 		String work = this.tools.begin();
 		try {
-			return GitHelper.start(this.hosts.self(RequestContext.ofNode()), work, files, () -> this.tools.end(work));
+			return new GitHelper(GitContainer.start(this.hosts.self(RequestContext.ofNode()), work, files,
+					() -> this.tools.end(work)));
 		}
 		catch (RuntimeException ex) {
 			this.tools.end(work);

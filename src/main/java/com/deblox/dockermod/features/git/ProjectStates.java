@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
@@ -13,11 +14,12 @@ import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.failover.Failovers;
 import com.deblox.dockermod.features.problems.ContainerFailures;
 
 /** Tells where a followed project is at home, and whether it runs. */
 record ProjectStates(ProjectDirectory directory, RecordsHome records, ProjectCatalog catalog,
-		ContainerFailures failures, Holds holds) {
+		ContainerFailures failures, Holds holds, Failovers failovers) {
 
 	/**
 	 * Finds the one host that may check. There is none while the records are on their
@@ -64,6 +66,16 @@ record ProjectStates(ProjectDirectory directory, RecordsHome records, ProjectCat
 		}
 		return entry.expectsContainers() && replicas.stream()
 			.noneMatch((one) -> one.isRunning() || one.state().equals("restarting") || this.failures.hasFailed(one));
+	}
+
+	/**
+	 * Whether most nodes may have failed the project over, and go on without this host.
+	 */
+	boolean mayRunElsewhere(ProjectId project) {
+		Nodes nodes = this.records.nodes();
+		return nodes.up().size() * 2 < nodes.all().size() && this.catalog.indexed(project)
+			.stream()
+			.anyMatch((one) -> this.failovers.find(one.node(), one.id()) != null);
 	}
 
 	boolean hasContainers(ProjectId project) {

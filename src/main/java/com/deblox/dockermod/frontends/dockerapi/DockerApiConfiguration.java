@@ -18,6 +18,7 @@ import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.builds.UserBuilds;
 import com.deblox.dockermod.features.failover.ComposeUpFilter;
+import com.deblox.dockermod.features.git.ComposeUpPause;
 import com.deblox.dockermod.features.recovery.LostDataGuard;
 import com.deblox.dockermod.features.secrets.SecretRoutes;
 import com.deblox.dockermod.server.observability.Observations;
@@ -91,11 +92,13 @@ class DockerApiConfiguration {
 	}
 
 	/** The features that answer or watch some operations. */
-	record Features(UserBuilds builds, ComposeUpFilter deploys, LostDataGuard lostData, SecretRoutes secrets) {
+	record Features(UserBuilds builds, ComposeUpFilter deploys, LostDataGuard lostData, SecretRoutes secrets,
+			ComposeUpPause branches) {
 
 		RouteTable addTo(RouteTable routes) {
 			return routes.withBuildsOfUsers(this.builds::execute)
 				.with(this.secrets.handlers())
+				.behind(this.branches)
 				.behind(this.lostData)
 				.behind(this.deploys);
 		}

@@ -14,7 +14,7 @@
 @ApplicationModule(id = "dockerapi",
 		allowedDependencies = { "client", "traffic", "builds", "failover", "recovery", "images", "index", "networks",
 				"placement", "provisioning", "rights", "routing", "membership", "observability", "security", "web",
-				"bytes", "capacity", "docker", "engine", "formats", "labels", "tasks", "secrets", "projects" })
+				"bytes", "capacity", "docker", "engine", "formats", "labels", "tasks", "secrets", "projects", "git" })
 @NullMarked
 package com.deblox.dockermod.frontends.dockerapi;
 

@@ -22,6 +22,7 @@ import com.deblox.dockermod.core.projects.ProjectScene;
 import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
+import com.deblox.dockermod.features.failover.Failovers;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.problems.Announcements;
 import com.deblox.dockermod.features.problems.ContainerFailures;
@@ -52,11 +53,13 @@ abstract class AbstractFollowingTests {
 
 	final Holds holds = mock();
 
+	final Failovers failovers = mock();
+
 	final LostParts losses = mock();
 
 	final ProjectStates states = new ProjectStates(this.scene.directory,
 			new RecordsHome(this.scene.directory, this.scene, this.scene.index, this.losses, this.scene.nodes),
-			this.catalog, this.failures, this.holds);
+			this.catalog, this.failures, this.holds, this.failovers);
 
 	final Precedence precedence = new Precedence(this.store, this.states, this.losses);
 

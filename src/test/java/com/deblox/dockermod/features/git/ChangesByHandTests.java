@@ -1,15 +1,23 @@
 package com.deblox.dockermod.features.git;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.core.projects.DeployInputs;
 import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -71,6 +79,26 @@ class ChangesByHandTests extends AbstractFollowingTests {
 		assertThat(this.deployed).containsExactly("c1");
 		assertThat(problems()).isEmpty();
 		assertThat(this.store.findCheck(SHOP.projectName()).isEmpty()).isEqualTo(kind == ProjectChanges.Kind.REMOVAL);
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			shop, False, false, 201, true
+			shop, False, false, 409, false
+			shop, False, true,  201, false
+			shop, True,  false, 201, false
+			blog, False, false, 201, false
+			""")
+	void composePausesOnlyIfAClientCreatesAReplica(String project, String oneOff, boolean isDeploy, int status,
+			boolean pauses) {
+		EngineRequest create = Requests.post("containers", "create")
+			.withBody(JsonMapper.shared()
+				.writeValueAsBytes(Map.of("Labels", Map.of(Labels.PROJECT, project, Labels.ONE_OFF, oneOff))));
+		EngineResponse response = new ComposeUpPause(this.precedence, mock()).execute(
+				isDeploy ? create.withHeader(DeployInputs.HEADER, "1") : create,
+				(request) -> EngineResponse.of(SHOP.home(), status, Map.of(), Requests.bytes("{}")));
+		assertThat(Requests.text(response).contains("'dockermod git resume -p shop'")).isEqualTo(pauses);
+		assertThat(this.store.get(SHOP.projectName()).isPaused()).isEqualTo(pauses);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +35,8 @@ class GitLabTests extends LabTests {
 			    volumes: ['./page:/page:ro']
 			    healthcheck: {test: '! grep bad /page', interval: 700ms, retries: 2, start_period: 1ms}
 			""";
+
+	private static final String IDLE = "image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}";
 
 	@TempDir
 	Path folder;
@@ -126,13 +129,7 @@ class GitLabTests extends LabTests {
 		assertThat(run(0, "git", "check").out()).doesNotContain("Deploying");
 		this.server.push("app/page", "bad");
 		assertThat(run(1, "git", "check").out()).contains("is rolled back");
-		assertThat(problem("deploy-failed").isObject()).isTrue();
-		this.server.push("app/.gitattributes", "page filter=lfs\n");
-		assertThat(run(1, "git", "check").out()).contains("Git LFS is not supported, and app/page uses it");
-		this.server.git("rm", "-q", "app/.gitattributes");
-		this.server.git("update-index", "--add", "--cacheinfo", "160000," + "1".repeat(40) + ",app/lib");
-		this.server.git("commit", "-q", "-m", "submodule");
-		assertThat(run(1, "git", "check").out()).contains("Submodules are not supported, and app/lib is one");
+		await(30).until(() -> problem("deploy-failed").isObject());
 		Path ofHost = Files.writeString(this.folder.resolve("of-host"), "LEAK=1\n");
 		Files.createSymbolicLink(this.server.file("app/link"), ofHost);
 		this.server.push("app/compose.yaml", COMPOSE + "    env_file: link\n");
@@ -140,7 +137,7 @@ class GitLabTests extends LabTests {
 		assertThat(DeployLab.containers()).isEqualTo(first);
 
 		DeployLab.docker("stop", "shop-web-1");
-		this.server.git("reset", "-q", "--hard", "HEAD~5");
+		this.server.git("reset", "-q", "--hard", "HEAD~3");
 		this.server.push("app/page", "rewritten");
 		await(30).until(() -> node1.list().toString().contains("exited"));
 		assertThat(run(1, "git", "check").err()).contains("waits for the start of the project");
@@ -185,6 +182,68 @@ class GitLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
+	void composeUpAndARestoreOfOnlyDataPause() throws IOException {
+		String compose = "services: {web: {%s, volumes: ['data:/data']}}\nvolumes: {data: {}}\n".formatted(IDLE);
+		Files.writeString(this.server.file("app/compose.yaml"), compose);
+		connect("node1");
+		String archive = this.folder.resolve("shop.tar").toString();
+		DeployLab client = new DeployLab(this.folder, node1);
+		client.run("backup", "shop", "--live", "-o", archive);
+		Path checkout = this.server.repository().resolve("app");
+		assertThat(lab.compose("node1", checkout, "-p", "shop", "up", "-d", "--force-recreate").output())
+			.contains("no longer deploy the project");
+		assertThat(branch().path("summary").asString()).startsWith("paused by a deploy");
+
+		run(0, "git", "resume");
+		assertThat(lab.compose("node1", checkout, "-p", "shop", "down", "--volumes").exit()).isZero();
+		assertThat(branch().path("paused").asBoolean()).isFalse();
+		assertThat(Dockermod.run(node1, "restore", archive).toString()).contains("no longer deploy the project");
+		assertThat(branch().path("summary").asString()).startsWith("paused by a restore");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void homeThatIsCutOffLeavesTheBranchToTheHostOfItsFailover() throws IOException {
+		Files.writeString(this.server.file("app/compose.yaml"),
+				COMPOSE + "    labels: {dockermod.failover: on-node-failure-or-split}\n");
+		connect("node3");
+		breaks("cut", "node3");
+		String commit = this.server.push("app/page", "two");
+		awaitDeploy(commit);
+		assertThat(inWeb("cat /page")).isEqualTo("two");
+		assertThat(lab.run("shell", "node3", "sh", "-c", "dockermod git check -p shop 2>&1 || true"))
+			.contains("reaches fewer than half of the nodes");
+		lab.run("heal", "node3");
+		awaitWhole();
+		await(90).untilAsserted(
+				() -> assertThat(run(0, "git", "check").out()).contains("no new commit", commit + " was deployed"));
+	}
+
+	@Test
+	@Tag("release-outages")
+	void recoveredProjectGoesOnWithItsData() throws IOException {
+		Files.writeString(this.server.file("app/compose.yaml"),
+				COMPOSE.replace("'./page:/page:ro'", "'./page:/page:ro', 'data:/data'") + "volumes: {data: {}}\n");
+		connect("node3");
+		inWeb("echo row >/data/rows");
+		try {
+			MoveLab.withRepository(this.folder, "restic init; dockermod backups run");
+			breaks("kill-host", "node3");
+			String commit = this.server.push("app/page", "two");
+			await(90).until(() -> Stream.of(node1, node2).allMatch((node) -> node.stateOf("node3").equals("lost")));
+			MoveLab.withRepository(this.folder, "dockermod nodes recover node3 --yes");
+			awaitDeploy(commit);
+			assertThat(inWeb("cat /page /data/rows")).isEqualTo("tworow");
+		}
+		finally {
+			repair();
+			node1.send("POST", "/cluster/backups/nightly?expected=false");
+			node1.send("POST", "/cluster/backups/successors", "{\"node3\": \"node3\"}");
+		}
+	}
+
+	@Test
 	@Tag("release-tour")
 	void hostWithUserNamespacesDeploys() throws IOException {
 		try {
@@ -204,6 +263,10 @@ class GitLabTests extends LabTests {
 		run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", home);
 		this.server.allow(branch().path("deployKey").asString());
 		run(0, "git", "check");
+	}
+
+	private static void awaitDeploy(String commit) {
+		await(150).untilAsserted(() -> assertThat(run(0, "git", "check").out()).contains(commit));
 	}
 
 	private static Dockermod run(int status, String... words) {

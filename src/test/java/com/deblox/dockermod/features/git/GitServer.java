@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +22,19 @@ import javax.net.ssl.SSLContext;
 
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.lab.Lab;
-import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.SshServer;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** One repository, which OpenSSH and git's own HTTP backend serve. */
 final class GitServer implements AutoCloseable {
 
 	static final String TOKEN = "the-token-of-the-repository";
+
+	static final Path SSHD = Path.of("/usr/sbin/sshd");
 
 	private static final char[] PASSWORD = "unused".toCharArray();
 
@@ -62,6 +65,10 @@ final class GitServer implements AutoCloseable {
 			.strip();
 	}
 
+	Path repository() {
+		return this.repository;
+	}
+
 	Path file(String name) throws IOException {
 		Path file = this.repository.resolve(name);
 		Files.createDirectories(Objects.requireNonNull(file.getParent()));
@@ -85,14 +92,20 @@ final class GitServer implements AutoCloseable {
 	String serveSsh() throws IOException {
 		stopSsh();
 		Path key = SshServer.createKey(Files.createTempDirectory(this.folder, "host"));
-		Files.createDirectories(Path.of("/run/sshd"));
-		this.sshd = new ProcessBuilder("/usr/sbin/sshd", "-D", "-f", "/dev/null", "-h", key.toString(), "-o",
+		String user = System.getProperty("user.name");
+		if (user.equals("root")) {
+			Files.createDirectories(Path.of("/run/sshd"));
+		}
+		this.sshd = new ProcessBuilder(SSHD.toString(), "-D", "-f", "/dev/null", "-h", key.toString(), "-o",
 				"ListenAddress=" + this.address + ":" + this.sshPort, "-o",
 				"AuthorizedKeysFile=" + this.folder.resolve("keys"), "-o", "AuthenticationMethods=publickey", "-o",
-				"StrictModes=no", "-o", "UsePAM=yes", "-o", "PidFile=none")
+				"StrictModes=no", "-o", "UsePAM=" + (user.equals("root") ? "yes" : "no"), "-o", "PidFile=none")
 			.start();
-		LabTests.await(30).ignoreExceptions().untilAsserted(() -> new Socket(this.address, this.sshPort).close());
-		return "ssh://root@" + this.address + ":" + this.sshPort + this.repository;
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.ignoreExceptions()
+			.untilAsserted(() -> new Socket(this.address, this.sshPort).close());
+		return "ssh://" + user + "@" + this.address + ":" + this.sshPort + this.repository;
 	}
 
 	/** Lets a key read the repository, and nothing else. */

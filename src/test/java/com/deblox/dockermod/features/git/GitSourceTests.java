@@ -39,6 +39,8 @@ class GitSourceTests {
 			url    | git@-host:shop
 			url    | git@host:-shop
 			url    | ssh://host/shop
+			url    | ssh://git@host:70000/shop
+			url    | git@host://shop
 			url    | https://ann:hunter2@host/shop
 			branch | -main
 			branch | release/*

@@ -7,22 +7,26 @@ import com.deblox.dockermod.base.archive.SavedVolume;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.RestoreJournal;
 import com.deblox.dockermod.features.backups.plan.DataOnlyPlan;
 import com.deblox.dockermod.features.backups.unpacked.FolderFiller;
 import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
+import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /** Creates the volumes and folders of a backup on this host, and starts nothing. */
 public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snapshots snapshots, Holds holds,
-		BackupJournals journals, ProjectAdoption projects, RestoredLosses losses) {
+		BackupJournals journals, ProjectAdoption projects, RestoredLosses losses, ProjectChanges changes) {
 
 	/** Runs the restore, and fills its report. A dry run ends after the plan. */
 	void run(RestoreRun run, ProjectChange change) {
@@ -36,6 +40,7 @@ public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snap
 		if (run.options().dryRun()) {
 			return;
 		}
+		announce(run, change);
 		run.storeBlobs(this.snapshots);
 		write(run, journal, plan);
 		this.losses.written(run, journal.volumes(), journal.folders());
@@ -46,6 +51,16 @@ public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snap
 		catch (EngineException ex) {
 			report.fail("The data is restored, but the cluster lacks the compose files: " + ex.getMessage());
 		}
+	}
+
+	/** The archive of a single volume changes that volume's project, too. */
+	private void announce(RestoreRun run, ProjectChange change) {
+		change.scopes()
+			.stream()
+			.filter((scope) -> scope.type() == HoldScope.Type.PROJECT)
+			.map((scope) -> ProjectId.at(new ProjectName(scope.owner(), scope.name()), run.home()))
+			.forEach((project) -> this.changes.begins(new ProjectChanges.Change(project, ProjectChanges.Kind.RESTORE,
+					run.context().caller(), change.by(), ""), run.report()::warn));
 	}
 
 	/** Writes the data under a journal, or rolls back. */

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.core.projects.ProjectId;
 
-/** Learns that a project is about to get another version, or to be removed. */
+/** Learns that a project is about to get another version or data, or to be removed. */
 @FunctionalInterface
 public interface ProjectChanges {
 
