@@ -12,15 +12,15 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
+import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 
 /**
  * Copies the images of tasks and jobs that no registry has. No container takes them to
  * another host, so they would be lost with the host that has built them.
  */
-public record TaskImages(Cluster cluster, DeployImages images, ImageIndex index, ImageCopier copies) {
+public record TaskImages(Cluster cluster, ImageResolver names, ImageIndex index, ImageCopier copies) {
 
 	/**
 	 * Brings each image to this host, and to a second one.
@@ -28,8 +28,7 @@ public record TaskImages(Cluster cluster, DeployImages images, ImageIndex index,
 	 */
 	public void copy(DeployRun run) {
 		run.model().tasks().forEach((task, model) -> {
-			String name = this.images.names()
-				.find(run.plan().goal().exactName(model.imageOf(task)), run.context().caller());
+			String name = this.names.find(run.plan().goal().exactName(model.imageOf(task)), run.context().caller());
 			String tag = (name != null) ? ImageReference.toTag(name) : null;
 			List<NodeName> holders = (tag != null && !run.request().isRestart()) ? this.index.onlyHolders(tag)
 					: List.of();
