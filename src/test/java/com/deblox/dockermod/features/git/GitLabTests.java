@@ -45,8 +45,7 @@ class GitLabTests extends LabTests {
 
 	@BeforeEach
 	void serve() throws IOException {
-		// this machine's address in the network of the lab
-		this.server = new GitServer(this.folder, node1.address().replaceFirst("\\d+$", "254"));
+		this.server = GitServer.forLab(this.folder);
 		Files.writeString(this.server.file("app/compose.yaml"), COMPOSE);
 	}
 

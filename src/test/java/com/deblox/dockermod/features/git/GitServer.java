@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
 
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.SshServer;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -30,9 +31,9 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** One repository, which OpenSSH and git's own HTTP backend serve. */
-final class GitServer implements AutoCloseable {
+public final class GitServer implements AutoCloseable {
 
-	static final String TOKEN = "the-token-of-the-repository";
+	public static final String TOKEN = "the-token-of-the-repository";
 
 	static final Path SSHD = Path.of("/usr/sbin/sshd");
 
@@ -57,6 +58,11 @@ final class GitServer implements AutoCloseable {
 		git("init", "-q", "-b", "main");
 	}
 
+	/** Creates a server at this machine's address in the network of the lab. */
+	public static GitServer forLab(Path folder) throws IOException {
+		return new GitServer(folder, LabTests.node1.address().replaceFirst("\\d+$", "254"));
+	}
+
 	String git(String... words) {
 		return Lab
 			.execute(Stream.concat(Stream.of("git", "-C", this.repository.toString(), "-c", "user.name=a", "-c",
@@ -79,7 +85,7 @@ final class GitServer implements AutoCloseable {
 	 * Commits a file with all other changes, and returns the commit as the history shows
 	 * it.
 	 */
-	String push(String name, String text) throws IOException {
+	public String push(String name, String text) throws IOException {
 		Files.writeString(file(name), text);
 		git("add", "-A");
 		git("commit", "-q", "-m", "$(touch /tmp/message) <!channel>");
@@ -121,12 +127,12 @@ final class GitServer implements AutoCloseable {
 		}
 	}
 
-	Path authority() {
+	public Path authority() {
 		return this.folder.resolve("ca.pem");
 	}
 
 	/** Starts the HTTPS server, and returns the repository's address. */
-	String serveHttps() throws IOException, GeneralSecurityException {
+	public String serveHttps() throws IOException, GeneralSecurityException {
 		String key = this.folder.resolve("key.pem").toString();
 		Path both = this.folder.resolve("server.p12");
 		Lab.execute(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=git", "-addext",

@@ -36,7 +36,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageRe
 
 	/** These stay while all runs, until somebody acts or a later attempt succeeds. */
 	private static final Set<String> LASTING = Set.of("deploy-failed", "backup-failed", "restore-failed", "job-failed",
-			"data-set-aside", "not-spread", "backup-host-lost", "replaced-host");
+			"git-failed", "data-set-aside", "not-spread", "backup-host-lost", "replaced-host");
 
 	/** Checks all rules through one node. */
 	void check(LabNode node) {

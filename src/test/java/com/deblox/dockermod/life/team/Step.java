@@ -69,6 +69,9 @@ record Step(Verb verb, String target, String via, int delay, @Nullable Step over
 		/** Deploys the site with a failover policy from now on. */
 		PROTECT,
 
+		/** Pushes a new version to the project's branch, which it follows from now on. */
+		PUSH,
+
 		ROLLBACK, RESTART, TASK,
 
 		/** Its target is empty, {@code try} or {@code hourly}. */

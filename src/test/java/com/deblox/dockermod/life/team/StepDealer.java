@@ -15,7 +15,7 @@ final class StepDealer {
 
 	/** A verb that stands twice is twice as likely. */
 	private static final List<Verb> DAILY = verbs("""
-			deploy deploy deploy bad bad protect rollback restart restart task backup backup backup
+			deploy deploy deploy push push push bad bad protect rollback restart restart task backup backup backup
 			restore restore move move drain prune prune purge revoke advice""");
 
 	private static final List<Verb> FAULTS = verbs("reboot reset upgrade block block cut cut cut die die die");
@@ -96,7 +96,7 @@ final class StepDealer {
 
 	private static List<String> targetsOf(Verb verb) {
 		return switch (verb) {
-			case DEPLOY, ROLLBACK, TASK, RESTORE, MOVE -> PROJECTS;
+			case DEPLOY, PUSH, ROLLBACK, TASK, RESTORE, MOVE -> PROJECTS;
 			case BAD, RESTART -> List.of("site", "site", "notes");
 			case PURGE -> List.of("reports", "notes");
 			case BACKUP -> List.of("", "", "try", "hourly");

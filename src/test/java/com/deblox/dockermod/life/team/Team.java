@@ -41,6 +41,8 @@ final class Team {
 
 	final RowReader reader;
 
+	final Repositories repositories;
+
 	private final AtomicInteger numbers = new AtomicInteger();
 
 	private final Hosts hosts;
@@ -56,6 +58,7 @@ final class Team {
 		this.terminal = terminal;
 		this.backups = new KnownBackups(hosts, terminal);
 		this.reader = new RowReader(hosts, terminal);
+		this.repositories = new Repositories(terminal);
 	}
 
 	TeamProject project(String name) {
@@ -76,6 +79,7 @@ final class Team {
 				project("site").failsOver = true;
 				yield deploy(project("site"), node, false, company);
 			}
+			case PUSH -> push(project(step.target()), node, company);
 			case ROLLBACK -> rollBack(project(step.target()), node, company);
 			case RESTART -> restart(project(step.target()), node, company);
 			case TASK -> runTask(project(step.target()), node);
@@ -114,7 +118,25 @@ final class Team {
 		assertThat(isBad && result.status() == 0).as("a version that cannot run was deployed").isFalse();
 		assertThat(canRollBack && result.status() == 4).as("the rollback has failed on healthy hosts: " + result)
 			.isFalse();
-		return changed(project, Set.of(version), result, company);
+		return changedByHand(project, Set.of(version), result, company);
+	}
+
+	private Dockermod push(TeamProject project, LabNode node, Company company) {
+		int number = this.numbers.incrementAndGet();
+		boolean isWell = company == Company.NONE && !this.hosts.isOneLost()
+				&& node.send("GET", "/cluster/problems").json().path("problems").isEmpty();
+		Dockermod result = this.repositories.push(project, project.compose("v" + number, number), node);
+		assertThat(isWell && result.status() != 0).as("a push has failed while all was well: " + result).isFalse();
+		// a check has the status 1 also for a deploy that has begun
+		return changed(project, Set.of("v" + number),
+				new Dockermod((result.status() == 0) ? 0 : 4, result.out(), result.err()), company);
+	}
+
+	/** A recovery lets a branch deploy its newest commit again. */
+	void checkBranches(LabNode node) {
+		this.projects.stream()
+			.filter((project) -> this.repositories.follows(project, node))
+			.forEach((project) -> this.repositories.check(project, node));
 	}
 
 	private boolean hasOnlyGoodReplicas(TeamProject project) {
@@ -124,8 +146,17 @@ final class Team {
 
 	private Dockermod rollBack(TeamProject project, LabNode node, Company company) {
 		Set<String> previous = (company == Company.COMMAND) ? Set.of() : project.previous();
-		return changed(project, previous,
+		return changedByHand(project, previous,
 				this.terminal.run(asOwner(project, node), "rollback --max-wait 90 -p " + project.name), company);
+	}
+
+	private Dockermod changedByHand(TeamProject project, Set<String> versions, Dockermod result, Company company) {
+		if (result.status() == 0 && company == Company.NONE && !this.hosts.isOneLost()) {
+			LabTests.await(30)
+				.alias("a change by hand pauses the branch")
+				.until(() -> !this.repositories.follows(project, this.hosts.via("node1")));
+		}
+		return changed(project, versions, result, company);
 	}
 
 	/** Notes the result of a command that deploys some version. */
@@ -209,7 +240,7 @@ final class Team {
 		if (result.status() != 1) {
 			giveUp(project, backup.run().start(), result.status() == 0 && company == Company.NONE);
 		}
-		changed(project, Set.of(), result, company);
+		changedByHand(project, Set.of(), result, company);
 		if (result.status() == 0 && company == Company.NONE) {
 			List<String> later = project.ledger.within(sinceBackup);
 			assertThat(this.reader.read(project).orElseThrow()).as("the rows after a restore")

@@ -66,7 +66,9 @@ final class TeamLife {
 			Hosts.renew();
 		}
 		MoveLab.withRepository(this.terminal.folder(), "restic init");
-		try (RowWriter client = this.rules.client(); PageReader visitor = this.rules.visitor()) {
+		try (RowWriter client = this.rules.client();
+				PageReader visitor = this.rules.visitor();
+				Repositories _ = this.team.repositories) {
 			client.start();
 			visitor.start();
 			for (Step step : steps) {
@@ -107,6 +109,7 @@ final class TeamLife {
 		}
 		LabNode node = this.hosts.via(Lab.NODES.get(this.taken % Lab.NODES.size()));
 		putHostsBackInUse(node);
+		this.team.checkBranches(node);
 		this.rules.check(node);
 	}
 
@@ -246,7 +249,7 @@ final class TeamLife {
 
 	private void noteState() {
 		LabNode node = this.hosts.via("node1");
-		Stream.of("problems", "nodes", "projects", "ps -a", "move --list")
+		Stream.of("problems", "nodes", "projects", "git", "ps -a", "move --list")
 			.forEach((line) -> this.terminal.run(node, line));
 		this.team.projects.forEach((project) -> this.terminal.run(node, "status " + project.options()));
 		this.terminal.docker(node, "volume ls");
