@@ -80,7 +80,8 @@ final class BuildRelay implements Closeable {
 	private void serve(SocketChannel client) {
 		try (client; Connection node = this.dialer.dial()) {
 			InputStream request = new BufferedInputStream(Channels.newInputStream(client));
-			node.out().write(rewrite(readHead(request)).getBytes(StandardCharsets.ISO_8859_1));
+			String head = rewrite(readHead(request), this.host, this.address.hostAndPort(), this.token);
+			node.out().write(head.getBytes(StandardCharsets.ISO_8859_1));
 			node.out().flush();
 			Thread.ofPlatform().daemon().name("build-request").start(() -> upload(request, node));
 			node.in().transferTo(Channels.newOutputStream(client));
@@ -107,7 +108,7 @@ final class BuildRelay implements Closeable {
 		}
 	}
 
-	private static String readHead(InputStream request) throws IOException {
+	static String readHead(InputStream request) throws IOException {
 		StringBuilder head = new StringBuilder();
 		while (head.indexOf("\r\n\r\n", Math.max(0, head.length() - 4)) < 0) {
 			int next = request.read();
@@ -120,12 +121,12 @@ final class BuildRelay implements Closeable {
 	}
 
 	/** Allows one request for each connection, so the relay need not read any body. */
-	private String rewrite(String head) {
+	static String rewrite(String head, String host, String authority, @Nullable String token) {
 		Matcher build = BUILD.matcher(head);
-		String addressed = !build.find() ? head : build.group(1) + "?node=" + this.host
+		String addressed = !build.find() ? head : build.group(1) + "?node=" + host
 				+ (build.group().endsWith("?") ? "&" : "") + head.substring(build.end());
-		return HOST.matcher(addressed).replaceFirst(Matcher.quoteReplacement("Host: " + this.address.hostAndPort()))
-				+ ((this.token != null) ? "Authorization: Bearer " + this.token + "\r\n" : "")
+		return HOST.matcher(addressed).replaceFirst(Matcher.quoteReplacement("Host: " + authority))
+				+ ((token != null) ? "Authorization: Bearer " + token + "\r\n" : "")
 				+ (UPGRADE.matcher(head).find() ? "" : "Connection: close\r\n") + "\r\n";
 	}
 

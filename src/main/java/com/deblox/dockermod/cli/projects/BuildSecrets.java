@@ -56,18 +56,27 @@ final class BuildSecrets {
 			.filter((name) -> this.models.stream()
 				.allMatch((model) -> model.isOnlyForBuilds(name) && !model.isInEnvironment(name)))
 			.forEach((name) -> {
-				String start = "(?m)^(\\uFEFF?[ \\t]*(?:export +)?" + Pattern.quote(name) + " *[=:])";
-				String text = files.path(file).asString("");
 				if (mayChange && files.has(file)) {
-					// only compose can tell where a value of several lines ends
-					text = text.replaceAll(start + " *(?:'[^'\\\\\\n]*'|\"[^\"\\\\\\n]*\"|[^'\"\\s]).*", "$1");
-					files.put(file, text);
+					files.put(file, withoutValue(files.path(file).asString(""), name));
 				}
-				if (Pattern.compile(start + " *\\S").matcher(text).find()) {
+				if (hasValue(files.path(file).asString(""), name)) {
 					warn.accept("Warning: The cluster stores " + file + " with the build secret " + name
 							+ ": set that only in your shell, or give the secret a 'file'.");
 				}
 			});
+	}
+
+	/** A value of several lines stays, because only compose can tell where it ends. */
+	static String withoutValue(String text, String name) {
+		return text.replaceAll(startOf(name) + "[ \\t]*(?:'[^'\\\\\\n]*'|\"[^\"\\\\\\n]*\"|[^'\"\\s]).*", "$1");
+	}
+
+	static boolean hasValue(String text, String name) {
+		return Pattern.compile(startOf(name) + "[ \\t]*\\S").matcher(text).find();
+	}
+
+	private static String startOf(String name) {
+		return "(?m)^(\\uFEFF?[ \\t]*(?:export[ \\t]+)?" + Pattern.quote(name) + "[ \\t]*[=:])";
 	}
 
 }
