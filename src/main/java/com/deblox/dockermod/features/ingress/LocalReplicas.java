@@ -145,6 +145,18 @@ final class LocalReplicas {
 			// a replica that serves without a route port must not lose its route
 			openPorts();
 		}
+		markRuleFailures(replicas, problems);
+		Snapshot now = new Snapshot(replicas, problems,
+				networks.stream()
+					.map(LocalReplicas::overlayOf)
+					.filter((id) -> !id.isEmpty())
+					.collect(Collectors.toSet()),
+				ownAddresses(), this.ports.last());
+		this.snapshot = now;
+		return now;
+	}
+
+	private void markRuleFailures(List<Replica> replicas, List<IngressProblem> problems) {
 		Map<String, String> failures = this.ruleFailures;
 		replicas.replaceAll((replica) -> (failures.containsKey(replica.id()) && replica.endpoint() != null)
 				? replica.withoutRoutePort() : replica);
@@ -154,14 +166,6 @@ final class LocalReplicas {
 					"when " + replica.title() + " stops, another container can get its requests, because " + this.self
 							+ " cannot give it a port of its own (" + failures.get(replica.id()) + ")",
 					"check that this host has iptables, nsenter and free disk space, and restart the container")));
-		Snapshot now = new Snapshot(replicas, problems,
-				networks.stream()
-					.map(LocalReplicas::overlayOf)
-					.filter((id) -> !id.isEmpty())
-					.collect(Collectors.toSet()),
-				ownAddresses(), this.ports.last());
-		this.snapshot = now;
-		return now;
 	}
 
 	private Map<Claimant, Long> claims() {
