@@ -48,7 +48,7 @@ check_scripts() {
   mapfile -t scripts < <(find script -type f \( -name '*.sh' -o ! -name '*.*' \))
   shellcheck -x "${scripts[@]}" src/main/dist/{aot-cache,guard,name-server} src/main/deb/dockermod src/main/deb/control/{postinst,prerm,postrm} \
     src/main/resources/{databases,install}/*.sh src/test/resources/fake-restic.sh \
-    src/main/resources/{command-cache,completion,copy,restore-edits}.sh src/test/resources/{docs,emulator}/*.sh src/test/resources/clients/docker/*.sh .ci/run
+    src/main/resources/{command-cache,completion,copy,git,restore-edits}.sh src/test/resources/{docs,emulator}/*.sh src/test/resources/clients/docker/*.sh .ci/run
 }
 
 check_page() {
