@@ -57,21 +57,33 @@ command_keys() {
   for file in key key.pub known_hosts fingerprints; do base64 -w0 "$file" && echo -n ' '; done
 }
 
+# explain URL ERRORS says in one line why git has failed, and what helps.
+explain() {
+  local advice='check the address, and that this host reaches the server'
+  case $2 in
+    *'Host key verification failed'*)
+      echo "Host key verification failed for $1: if you know that its server has new keys, connect again with --new-host-key"
+      return
+      ;;
+    *'Permission denied'*) advice="give the repository the deploy key that 'dockermod git connect' prints" ;;
+    *'could not read Username'* | *'Authentication failed'*) advice='connect again, and send a token that may read it with --password-stdin' ;;
+    *'returned error: 30'*) advice='it has moved, so connect its new address' ;;
+    *certificate*) advice='if its server has a private CA, connect again with --server-ca' ;;
+  esac
+  echo "Git cannot read $1 ($(sed -e '/^fatal: Could not read from remote/,$d' -e 's/^fatal: //' <<<"${2:-no answer}" | tr -s '\r\n' ' ' | sed 's/[. ]*$//')): $advice"
+}
+
 # head URL BRANCH prints the commit of the branch.
 command_head() {
   local refs commit ref
   sign_in
   # The post-quantum exchange of OpenSSH 9 would take two thirds of a check's CPU time, and only the ids of commits travel here.
   GIT_SSH_COMMAND+=' -o KexAlgorithms=^curve25519-sha256'
-  if ! refs=$(timeout 40 "${git[@]}" ls-remote -- "$1" "refs/heads/$2" 2>"$keys/errors"); then
-    ! grep -q 'Host key verification failed' "$keys/errors" ||
-      fail "Host key verification failed for $1: if you know that its server has new keys, connect again with --new-host-key."
-    fail "$(<"$keys/errors")"$'\n'"Git cannot read $1."
-  fi
+  refs=$(timeout 40 "${git[@]}" ls-remote -- "$1" "refs/heads/$2" 2>"$keys/errors") || fail "$(explain "$1" "$(<"$keys/errors")")"
   while read -r commit ref; do
     [[ $ref != "refs/heads/$2" ]] || { echo "$commit" && return; }
   done <<<"$refs"
-  fail "The repository has no branch $2."
+  fail "The repository has no branch $2: push it, or connect again with --branch"
 }
 
 # fetch URL BRANCH checks the branch out, and prints its commit. Nothing in the repository runs: git copies no hooks and no settings.
@@ -81,25 +93,48 @@ command_fetch() {
   git -C "$CHECKOUT" rev-parse HEAD
 }
 
-# examine FOLDER PATH... prints a digest of the contents of all these paths.
-command_examine() {
-  local found
-  cd "$CHECKOUT"
-  [[ $1 == . || $(git cat-file -t "HEAD:$1" 2>/dev/null) == tree ]] || fail "The commit has no folder $1."
-  found=$(git ls-files --stage -- "$@" | sed -n 's/^160000 [^\t]*\t//p')
-  [[ -z $found ]] || fail "Submodules are not supported, and ${found%%$'\n'*} is one: commit its files, or deploy from CI."
-  found=$(git ls-files -z -- "$@" | git check-attr --stdin -z filter | tr '\0' '\n' | sed -n 'h;n;n;/^lfs$/{g;p}')
-  [[ -z $found ]] || fail "Git LFS is not supported, and ${found%%$'\n'*} uses it: commit the file itself, or deploy from CI."
-  git ls-files --stage -- "$@" | sha256sum | cut -c1-64
-}
-
-# deploy FOLDER COMMAND... runs the command in that folder of the checkout.
-command_deploy() {
+# enter FOLDER prepares a run of dockermod in that folder of the checkout.
+enter() {
+  # dockermod refuses compose files that lead to this folder
+  HOME=$HOME/home-of-a-push
   mkdir -p ~/.docker
   echo '{"cliPluginsExtraDirs": ["/plugins"]}' >~/.docker/config.json
   cd "$CHECKOUT/$1"
   # the variables of a compose file must not depend on this script
   unset SCRIPT GIT_LITERAL_PATHSPECS
+}
+
+# examine FOLDER COMMAND... prints a digest of the files that a deploy reads. The command lists their paths.
+command_examine() {
+  local path listed paths=("$1")
+  cd "$CHECKOUT"
+  [[ $1 == . || $(git cat-file -t "HEAD:$1" 2>/dev/null) == tree ]] || fail "The commit has no folder $1."
+  check_files "$1"
+  listed=$(enter "$1" && "${@:2}" 2>"$CHECKOUT.errors") ||
+    fail "$(sed -e '/^Cluster: /d' -e "s|$CHECKOUT/||g" "$CHECKOUT.errors" | tr '\n' ' ')(A push has only the files of its commit, and the project's secrets.)"
+  while read -r path; do
+    [[ $path/ != "$CHECKOUT"/* ]] || paths+=(".${path#"$CHECKOUT"}")
+  done <<<"$listed"
+  check_files "${paths[@]}"
+  git ls-files --stage -- "${paths[@]}" | sha256sum | cut -c1-64
+}
+
+# check_files PATH... fails if the checkout lacks files that the commit has there.
+check_files() {
+  local found path
+  while read -r found; do
+    for path in "${@#./}"; do
+      [[ $path != . && $found/ != "$path"/* && $path != "$found"/* ]] ||
+        fail "Submodules are not supported, and $found is one: commit its files, or deploy from CI."
+    done
+  done < <(git -c core.quotePath=false ls-files --stage | sed -n 's/^160000 [^\t]*\t//p')
+  found=$(git ls-files -z -- "$@" | git check-attr --stdin -z filter | tr '\0' '\n' | sed -n 'h;n;n;/^lfs$/{g;p}')
+  [[ -z $found ]] || fail "Git LFS is not supported, and ${found%%$'\n'*} uses it: commit the file itself, or deploy from CI."
+}
+
+# deploy FOLDER COMMAND... runs the command in that folder of the checkout.
+command_deploy() {
+  enter "$1"
   # the node reads whole lines
   "${@:2}" 2>&1 | stdbuf -oL cut -b -2000
 }

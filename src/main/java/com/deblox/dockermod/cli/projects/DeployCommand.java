@@ -89,6 +89,13 @@ public final class DeployCommand implements Callable<Integer> {
 			description = "Only take the files from this folder, and never make it the project's folder, as for a CI runner on a host")
 	private boolean checkout;
 
+	/** The helper of a followed branch runs the command. */
+	@Option(names = "--of-push", hidden = true)
+	private boolean ofPush;
+
+	@Option(names = "--list-inputs", hidden = true)
+	private boolean listsInputs;
+
 	@Mixin
 	private TurnOption turn = new TurnOption();
 
@@ -104,6 +111,15 @@ public final class DeployCommand implements Callable<Integer> {
 		LocalProject project = read(this.compose.locate(LocalCompose.here(this.parent.environment())));
 		checkCluster(project.model().path(IntendedCluster.SECTION).path(IntendedCluster.KEY));
 		LocalTasks tasks = LocalTasks.read(project);
+		if (this.listsInputs) {
+			PushInputs.of(project, tasks.each().values())
+				.forEach((path) -> this.parent.out().printNow(path.toString()));
+			return ExitStatus.SUCCESS;
+		}
+		return deploy(project, tasks);
+	}
+
+	private int deploy(LocalProject project, LocalTasks tasks) {
 		DeployFiles files = new DeployFiles(project);
 		files.addTasks(tasks);
 		List<String> built = this.noBuild ? List.of()
@@ -254,7 +270,10 @@ public final class DeployCommand implements Callable<Integer> {
 			.toList();
 		if (!objections.isEmpty() && !this.force) {
 			throw new CommandException(ExitStatus.FAILED,
-					String.join("\n", objections) + "\nNothing has changed. To accept all of the above, add --force");
+					String.join("\n", objections) + "\nNothing has changed. To accept all of the above, "
+							+ (this.ofPush
+									? "deploy this commit by hand with --force, and then run 'dockermod git resume'"
+									: "add --force"));
 		}
 		missing.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
 		return preview;

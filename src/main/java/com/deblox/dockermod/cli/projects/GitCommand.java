@@ -54,16 +54,22 @@ public final class GitCommand implements Runnable {
 	@Override
 	public void run() {
 		Listing listing = this.output.listing(false, "Project",
-				List.of("Project", "Repository", "Branch", "Checked", "State"));
+				List.of("Project", "Repository", "Branch", "Options", "Checked", "State"));
 		for (JsonNode one : ask("GET", PATH, null).path("branches")) {
-			listing.row(nameOf(one).key(), text(one, "url"), text(one, "branch"), checked(one, this.parent),
-					text(one, "summary"));
+			listing.row(nameOf(one).key(), text(one, "url"), text(one, "branch"), options(one),
+					checked(one, this.parent), text(one, "summary"));
 		}
 		listing.print(this.parent.out());
 	}
 
 	static ProjectName nameOf(JsonNode branch) {
 		return new ProjectName(text(branch, "owner"), text(branch, "project"));
+	}
+
+	private static String options(JsonNode branch) {
+		List<String> words = new ArrayList<>(CliJson.texts(branch, "options"));
+		words.addFirst("--path=" + text(branch, "path"));
+		return String.join(" ", words);
 	}
 
 	private static String checked(JsonNode branch, Invocation command) {
@@ -128,9 +134,9 @@ public final class GitCommand implements Runnable {
 		}
 		catch (CommandException ex) {
 			throw new CommandException(ex.status(),
-					ex.getMessage() + "\nThe project stays connected, and its home checks "
-							+ "once a minute. 'dockermod git check -p " + nameOf(branch).asArguments()
-							+ "' checks at once.",
+					ex.getMessage() + "\nThe project stays connected, and its home looks for "
+							+ "a new commit once a minute. 'dockermod git check -p " + nameOf(branch).asArguments()
+							+ "' looks at once.",
 					ex);
 		}
 	}
@@ -163,7 +169,7 @@ public final class GitCommand implements Runnable {
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		ProjectRun run = project.open(this.parent, null);
 		return dryRun ? preview(run, "resume") : report(ask("POST", path(run, "resume"), null),
-				"%s deploys the new commits of %s. To repeat the last one, run 'dockermod git check --again'.");
+				"%s deploys the new commits of %s. To repeat the last one, run 'dockermod git check --again -p %s'.");
 	}
 
 	@Command(description = "Forgets the branch, with its key or token. The project runs on.")
@@ -175,7 +181,9 @@ public final class GitCommand implements Runnable {
 	}
 
 	private int report(JsonNode branch, String sentence) {
-		this.parent.out().printNow("The project " + sentence.formatted(nameOf(branch).key(), text(branch, "branch")));
+		this.parent.out()
+			.printNow("The project "
+					+ sentence.formatted(nameOf(branch).key(), text(branch, "branch"), nameOf(branch).asArguments()));
 		return ExitStatus.SUCCESS;
 	}
 
@@ -204,12 +212,8 @@ public final class GitCommand implements Runnable {
 		private String branch = "main";
 
 		@Option(names = "--path", paramLabel = "FOLDER",
-				description = "The folder of the project in the repository. Commits that change nothing in it are skipped")
+				description = "The folder of the project in the repository. A commit is skipped if it changes nothing there, and nothing that the project builds or mounts")
 		private String path = ".";
-
-		@Option(names = "--watch", paramLabel = "PATH",
-				description = "A further path of the repository whose changes need a deploy, such as a build context. Can be repeated")
-		private List<String> watch = new ArrayList<>();
 
 		@Option(names = { "-f", "--file" }, paramLabel = "FILE",
 				description = "A compose file, relative to --path. Can be repeated")
@@ -247,7 +251,7 @@ public final class GitCommand implements Runnable {
 				.put("path", this.path)
 				.put("newHostKey", this.newHostKey)
 				.put("announce", this.announce);
-			Map.of("watch", this.watch, "files", this.files, "envFiles", this.envFiles, "profiles", this.profiles)
+			Map.of("files", this.files, "envFiles", this.envFiles, "profiles", this.profiles)
 				.forEach((field, words) -> words.forEach(body.putArray(field)::add));
 			try {
 				if (this.hasToken) {

@@ -43,7 +43,7 @@ final class ProjectMounts {
 		return mounts;
 	}
 
-	private static Map<Path, Boolean> all(LocalProject project) {
+	static Map<Path, Boolean> all(LocalProject project) {
 		Map<Path, Boolean> mounts = new TreeMap<>();
 		visit(project.model(), (source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes,
 				Boolean::logicalOr));

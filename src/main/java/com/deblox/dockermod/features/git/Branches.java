@@ -165,7 +165,7 @@ public final class Branches implements ProblemSource {
 		GitCheck check = followed.check();
 		GitCheck.Attempt last = check.attempt();
 		return new Shown(source.project().name(), source.project().owner(), source.by(), source.url(), source.branch(),
-				source.path(), followed.isPaused(), followed.describe(),
+				source.path(), source.options(), followed.isPaused(), followed.describe(),
 				(check.time() > 0) ? Instant.ofEpochSecond(check.time() / 1000).toString() : null,
 				(last != null) ? last.commit() : null,
 				(last != null) ? last.state().name().toLowerCase(Locale.ROOT) : null, source.access().publicKey(),
@@ -188,14 +188,15 @@ public final class Branches implements ProblemSource {
 	/**
 	 * A followed branch, as clients read it.
 	 *
+	 * @param options further options of its deploys
 	 * @param summary what has happened last, for people
 	 * @param commit the last commit whose deploy has begun
 	 * @param state how far that has come
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Shown(String project, String owner, String by, String url, String branch, String path, boolean paused,
-			String summary, @Nullable String checked, @Nullable String commit, @Nullable String state, String deployKey,
-			List<String> hostKeys) {
+	record Shown(String project, String owner, String by, String url, String branch, String path, List<String> options,
+			boolean paused, String summary, @Nullable String checked, @Nullable String commit, @Nullable String state,
+			String deployKey, List<String> hostKeys) {
 	}
 
 }

@@ -90,7 +90,7 @@ final class Checker {
 			throw ex;
 		}
 		Followed after = this.store.get(name);
-		if (!after.check().waitsFor().isEmpty() || after.check().attemptIn(GitCheck.State.FAILED).isPresent()) {
+		if (!after.check().waitsFor().isEmpty() || after.check().attemptIn(GitCheck.State.DEPLOYED).isEmpty()) {
 			throw DataHost.refusal("In the branch " + source.branch() + ", " + after.describe());
 		}
 	}
@@ -152,8 +152,7 @@ final class Checker {
 				&& digest.equals(last.digest());
 		if (!again && (isUnchanged || commit.equals(check.seen()))) {
 			this.store.note(source.name(), check.with(commit, last));
-			output.print("Commit " + GitCheck.shown(commit) + " changes nothing in " + source.path()
-					+ ", so it is skipped.");
+			output.print("Commit " + GitCheck.shown(commit) + " changes no file of the project, so it is skipped.");
 			return;
 		}
 		GitCheck.Attempt attempt = new GitCheck.Attempt(commit, digest, GitCheck.State.RUNNING, this.clock.millis(),

@@ -39,7 +39,10 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 		}
 		return "commit " + GitCheck.shown(last.commit()) + switch (last.state()) {
 			case RUNNING -> " is being deployed";
-			case DEPLOYED -> " was deployed";
+			case DEPLOYED -> " was deployed" + ((this.check.seen().isEmpty() || this.check.seen().equals(last.commit()))
+					? "" : ", and " + GitCheck.shown(this.check.seen()) + " changes no file of the project");
+			case SUPERSEDED -> " was deployed before a change by hand: " + this.source.command("check --again")
+					+ " deploys the newest commit once more";
 			case FAILED -> " has failed: " + remedy();
 		};
 	}

@@ -47,14 +47,17 @@ record GitCheck(String source, long time, String seen, String waitsFor, String e
 	/** How far the deploy of a commit has come. */
 	enum State {
 
-		RUNNING, DEPLOYED, FAILED
+		RUNNING, DEPLOYED, FAILED,
+
+		/** It was deployed, and a person has changed the project since. */
+		SUPERSEDED
 
 	}
 
 	/**
 	 * The deploy of one commit.
 	 *
-	 * @param digest of the files below the watched paths
+	 * @param digest of the files that the deploy reads
 	 * @param node the node that runs it
 	 * @param mayStart whether it may start a project that does not run
 	 * @param output the end of the output, after a failure

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,10 +47,13 @@ final class GitContainer implements GitHelper.Shell {
 
 	private final HelperContainer container;
 
+	private final List<String> names;
+
 	private final Runnable end;
 
-	private GitContainer(HelperContainer container, Runnable end) {
+	private GitContainer(HelperContainer container, List<String> names, Runnable end) {
 		this.container = container;
+		this.names = names;
 		this.end = end;
 	}
 
@@ -70,6 +72,8 @@ final class GitContainer implements GitHelper.Shell {
 			.put("ReadonlyRootfs", true)
 			.put("Memory", MEMORY)
 			.put("PidsLimit", MOST_PROCESSES);
+		List<String> names = HostNames.read();
+		names.forEach(config.putArray("ExtraHosts")::add);
 		config.putArray("CapDrop").add("ALL");
 		config.putArray("SecurityOpt").add("no-new-privileges");
 		config.putObject("Tmpfs").put("/etc", "uid=65534,size=1m").put("/tmp", "exec,uid=65534,size=600m");
@@ -82,7 +86,8 @@ final class GitContainer implements GitHelper.Shell {
 			.put("Target", target)
 			.put("ReadOnly", true));
 		try {
-			return new GitContainer(HelperContainer.start(HelperContainer.of(host, work, "git"), work, spec), end);
+			return new GitContainer(HelperContainer.start(HelperContainer.of(host, work, "git"), work, spec), names,
+					end);
 		}
 		catch (DaemonError ex) {
 			throw DataHost.refusal(host.name() + " cannot start a helper with its own programs (" + ex.getMessage()
@@ -125,9 +130,9 @@ final class GitContainer implements GitHelper.Shell {
 	}
 
 	@Override
-	public boolean isRunning() {
+	public boolean isUsable() {
 		ContainerDetails found = this.container.host().client().find(this.container.name());
-		return found != null && found.hasProcess();
+		return found != null && found.hasProcess() && this.names.equals(HostNames.read());
 	}
 
 	@Override
@@ -138,12 +143,14 @@ final class GitContainer implements GitHelper.Shell {
 	}
 
 	@Override
-	public InputStream runDockermod(String folder, List<String> arguments) {
-		List<String> words = new ArrayList<>(List.of("deploy", folder, JAVA + "/bin/java", "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-XX:-UsePerfData", "-Ddockermod.command=true", "-jar", JAR.toString(),
-				"--node=unix://" + SOCKET));
-		words.addAll(arguments);
+	public InputStream start(List<String> words) {
 		return open(false, words, "The deploy").within(DEPLOY_TIME);
+	}
+
+	@Override
+	public List<String> dockermod() {
+		return List.of(JAVA + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
+				"-Ddockermod.command=true", "-jar", JAR.toString(), "--node=unix://" + SOCKET);
 	}
 
 	private HelperCommand open(boolean hasInput, List<String> words, String title) {

@@ -81,19 +81,27 @@ record GitHelper(Shell shell) implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a digest of the watched files. It fails if the commit cannot be deployed.
+	 * Returns a digest of the files that a deploy reads. It fails if the commit cannot be
+	 * deployed.
 	 */
 	String examine(GitSource source) {
-		return this.shell.run(Stream.concat(Stream.of("examine", source.path()), source.watch().stream()).toList(), "");
+		return this.shell.run(withDeploy("examine", source, "--list-inputs"), "");
+	}
+
+	private List<String> withDeploy(String command, GitSource source, String option) {
+		List<String> words = new ArrayList<>(List.of(command, source.path()));
+		words.addAll(this.shell.dockermod());
+		words.addAll(List.of("deploy", option, "--from-checkout", "--max-wait=3600",
+				"--project-name=" + source.project().name()));
+		words.addAll(source.options());
+		return words;
 	}
 
 	/** Runs {@code dockermod deploy}, and returns whether it has succeeded. */
 	boolean deploy(GitSource source, Consumer<String> output) {
-		List<String> words = new ArrayList<>(
-				List.of("deploy", "--from-checkout", "--max-wait=3600", "--project-name=" + source.project().name()));
-		words.addAll(source.options());
+		List<String> words = withDeploy("deploy", source, "--of-push");
 		try (BufferedReader lines = new BufferedReader(
-				new InputStreamReader(this.shell.runDockermod(source.path(), words), StandardCharsets.UTF_8))) {
+				new InputStreamReader(this.shell.start(words), StandardCharsets.UTF_8))) {
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
 				output.accept(line);
 			}
@@ -113,16 +121,17 @@ record GitHelper(Shell shell) implements AutoCloseable {
 	/** Where the script runs. Tests run it without a container. */
 	interface Shell {
 
-		boolean isRunning();
+		/** Whether it runs, and knows the names that the host knows now. */
+		boolean isUsable();
 
 		/** Returns the output of a command, or throws with its errors. */
 		String run(List<String> words, String input);
 
-		/**
-		 * Starts {@code dockermod} in a folder of the checkout. Its output throws at the
-		 * end if it has failed.
-		 */
-		InputStream runDockermod(String folder, List<String> arguments);
+		/** Starts a long command. Its output throws at the end if it has failed. */
+		InputStream start(List<String> words);
+
+		/** Returns the words that start {@code dockermod} there. */
+		List<String> dockermod();
 
 		void close();
 

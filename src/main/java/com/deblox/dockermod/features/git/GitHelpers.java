@@ -44,7 +44,7 @@ final class GitHelpers {
 
 	synchronized GitHelper shared() {
 		GitHelper helper = this.shared;
-		if (helper == null || !helper.shell().isRunning()) {
+		if (helper == null || !helper.shell().isUsable()) {
 			release();
 			helper = start(Map.of());
 			this.shared = helper;

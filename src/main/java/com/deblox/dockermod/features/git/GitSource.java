@@ -22,12 +22,11 @@ import tools.jackson.databind.JsonNode;
  * @param project the project, with the host on which it begins if it is new
  * @param by the administrator who has connected it
  * @param path the folder of the project in the repository, or {@code .}
- * @param watch further paths whose changes need a deploy
  * @param options further options of {@code dockermod deploy}
  * @param announce whether the webhook reports each successful deploy
  */
-record GitSource(String id, ProjectId project, String by, String url, String branch, String path, List<String> watch,
-		List<String> options, boolean announce, Access access) {
+record GitSource(String id, ProjectId project, String by, String url, String branch, String path, List<String> options,
+		boolean announce, Access access) {
 
 	/** The name under which the history and the audit show an administrator's push. */
 	private static final Caller OF_ADMINISTRATORS = new Caller("git");
@@ -59,9 +58,8 @@ record GitSource(String id, ProjectId project, String by, String url, String bra
 					: "The token and the CA have more than 20 kB: send only the server's own CA");
 		}
 		return new GitSource(UUID.randomUUID().toString(), project, by.name(), url, branch,
-				inRepository(checked(body.path("path").asString("."))),
-				words(body, "watch").stream().map(GitSource::inRepository).toList(), options,
-				body.path("announce").asBoolean(false), new Access("", "", "", "", token, authority));
+				inRepository(checked(body.path("path").asString("."))), options, body.path("announce").asBoolean(false),
+				new Access("", "", "", "", token, authority));
 	}
 
 	private static List<String> words(JsonNode body, String field) {
@@ -105,7 +103,7 @@ record GitSource(String id, ProjectId project, String by, String url, String bra
 	}
 
 	GitSource with(Access access) {
-		return new GitSource(this.id, this.project, this.by, this.url, this.branch, this.path, this.watch, this.options,
+		return new GitSource(this.id, this.project, this.by, this.url, this.branch, this.path, this.options,
 				this.announce, access);
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.cli.CommandResult;
@@ -67,6 +68,34 @@ class DeployDiscoveryTests {
 		assertThat(this.user.deploy("--no-build").err()).isEmpty();
 		assertThat(this.user.sent("/files/.env").asString()).isEqualTo("A=1\nLISTED=\nBOTH=4\n");
 		assertThat(this.user.sent("/options/variables")).hasToString("{\"BOTH\":\"2\",\"NPM\":\"\"}");
+	}
+
+	@Test
+	void listInputsNamesWhatIsBuiltMountedAndReadAboveTheFolder() throws IOException {
+		this.user.variables.put("HOME", "/nonexistent");
+		this.user.write("compose.yaml", """
+				include: [../db/compose.yaml]
+				services:
+				  web:
+				    build: {context: ../app, dockerfile: ../images/Web, additional_contexts: {lib: ../lib}}
+				    volumes: ['./current:/conf:ro']
+				  task: {build: ../tools, profiles: [tasks]}
+				""");
+		this.user.write("../db/compose.yaml", "services: {db: {image: x, env_file: db.env}}");
+		this.user.write("../db/db.env", "A=1");
+		Files.createSymbolicLink(this.user.project.resolve("current"), this.user.write("../conf/v1", ""));
+		assertThat(this.user.deploy("--list-inputs").out().lines().map((line) -> line.replaceFirst(".*/my work/", "")))
+			.contains("shop", "app", "images/Web", "lib", "conf/v1", "tools", "db/compose.yaml", "db/db.env");
+		assertThat(this.user.deploys).isEmpty();
+	}
+
+	@Test
+	void listInputsRefusesTheHomeFolder() throws IOException {
+		this.user.variables.put("HOME", "/nonexistent");
+		for (String source : List.of("~/data", "${HOME}/data")) {
+			this.user.write("compose.yaml", "services: {web: {image: x, volumes: ['" + source + ":/data']}}");
+			assertThat(this.user.deploy("--list-inputs").err()).contains("a push has no home folder");
+		}
 	}
 
 	@Test

@@ -66,6 +66,16 @@ class ChangesByHandTests extends AbstractFollowingTests {
 		assertThat(this.deployed).containsExactly("c1", "c2");
 	}
 
+	@Test
+	void resumeAfterARollbackDoesNotClaimThatItsCommitRuns() {
+		byHand(ProjectChanges.Kind.ROLLBACK);
+		branches().resume(SHOP.projectName());
+		round("a");
+		assertThat(this.deployed).containsExactly("c1");
+		assertThat(summary()).contains("before a change by hand", "check --again -p shop");
+		assertThat(problems()).isEmpty();
+	}
+
 	@ParameterizedTest
 	@EnumSource
 	void changeByHandWinsOverAPushThatStillBuilds(ProjectChanges.Kind kind) {

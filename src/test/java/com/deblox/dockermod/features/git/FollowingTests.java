@@ -48,7 +48,7 @@ class FollowingTests extends AbstractFollowingTests {
 		this.head = "c2";
 		round("a");
 		assertThat(this.deployed).containsExactly("c1");
-		assertThat(summary()).isEqualTo("commit c1 was deployed");
+		assertThat(summary()).isEqualTo("commit c1 was deployed, and c2 changes no file of the project");
 	}
 
 	@Test

@@ -31,7 +31,9 @@ class GitFuzzTarget extends FuzzTarget {
 			assertThat(Stream.of(keys.key(), keys.publicKey(), keys.hostKeys(), keys.fingerprints()))
 				.noneMatch(String::isBlank);
 		}
-		return address != null || commit != null || keys != null;
+		List<String> names = HostNames.parse(text);
+		assertThat(names).allMatch((name) -> name.matches("[\\w.-]+:(host-gateway|\\d{1,3}(\\.\\d{1,3}){3})"));
+		return address != null || commit != null || keys != null || !names.isEmpty();
 	}
 
 	/** Splits it as git does: after a scheme at a slash, and else at a colon. */
@@ -53,7 +55,7 @@ class GitFuzzTarget extends FuzzTarget {
 	protected List<byte[]> samples() {
 		return utf8("git@git.example.com:team/shop.git", "ssh://git@[fd00::1]:2222/~ann/shop",
 				"https://ann@git.example.com:8443/team/shop", "0123456789abcdef0123456789abcdef01234567",
-				"a2V5 cHVibGlj aG9zdA== cHJpbnQ=");
+				"a2V5 cHVibGlj aG9zdA== cHJpbnQ=", "10.0.0.254 git.corp.test git # note");
 	}
 
 	@Override

@@ -62,8 +62,8 @@ class GitLabTests extends LabTests {
 	@Test
 	void pushDeploysOnceAndFailedBuildIsAProblemAndRollbackPauses() throws IOException {
 		Files.writeString(this.server.file("app/compose.yaml"),
-				COMPOSE.replace("image: busybox", "build: .\n    environment: [PASSWORD]"));
-		Files.writeString(this.server.file("app/Dockerfile"), "FROM busybox\nRUN echo built >/built\n");
+				COMPOSE.replace("image: busybox", "build: ../src\n    environment: [PASSWORD]"));
+		Files.writeString(this.server.file("src/Dockerfile"), "FROM busybox\nRUN echo built >/built\n");
 		this.server.push("app/page", "one");
 		assertThat(node1.send("PUT", "/cluster/secrets/PASSWORD?project=shop", "{\"value\": \"the-secret\"}").status())
 			.isEqualTo(200);
@@ -81,14 +81,14 @@ class GitLabTests extends LabTests {
 		assertThat(run(0, "status").out()).containsPattern("Deploy: .* by git, commit " + second)
 			.containsPattern("Branch:  main of ssh:.*, checked .* ago");
 
-		this.server.push("app/Dockerfile", "FROM busybox\nRUN echo broken-$((6*7)); false\n");
+		this.server.push("src/Dockerfile", "FROM busybox\nRUN echo broken-$((6*7)); false\n");
 		run(1, "git", "check");
 		assertThat(problem("git-failed").path("output").asString()).contains("The build has failed");
 		assertThat(run(1, "git", "check").out()).containsSubsequence("no new commit", "broken-42");
 		assertThat(inWeb("cat /page")).isEqualTo("two");
 
 		assertThat(run(0, "rollback").out()).contains("Pushes to main no longer deploy the project");
-		this.server.push("app/Dockerfile", "FROM busybox\n");
+		this.server.push("src/Dockerfile", "FROM busybox\n");
 		assertThat(run(1, "git", "check").err()).contains("paused by a rollback");
 		assertThat(inWeb("cat /page")).isEqualTo("one");
 		assertThat(problem("git-failed").isMissingNode()).isTrue();
@@ -133,10 +133,14 @@ class GitLabTests extends LabTests {
 		Files.createSymbolicLink(this.server.file("app/link"), ofHost);
 		this.server.push("app/compose.yaml", COMPOSE + "    env_file: link\n");
 		assertThat(run(1, "git", "check").out()).contains("app/link");
+		this.server.push("app/compose.yaml", COMPOSE.replace("./page", "~/page"));
+		assertThat(run(1, "git", "check").out()).contains("a push has no home folder");
+		this.server.push("app/compose.yaml", COMPOSE.replace("./page:/page:ro", "../other:/page"));
+		assertThat(run(1, "git", "check").out()).contains("by hand with --force");
 		assertThat(DeployLab.containers()).isEqualTo(first);
 
 		DeployLab.docker("stop", "shop-web-1");
-		this.server.git("reset", "-q", "--hard", "HEAD~3");
+		this.server.git("reset", "-q", "--hard", "HEAD~5");
 		this.server.push("app/page", "rewritten");
 		await(30).until(() -> node1.list().toString().contains("exited"));
 		assertThat(run(1, "git", "check").err()).contains("waits for the start of the project");

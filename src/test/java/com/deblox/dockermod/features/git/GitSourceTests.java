@@ -46,7 +46,7 @@ class GitSourceTests {
 			branch | release/*
 			path   | ../other
 			path   | /etc
-			watch  | no-list
+			files  | no-list
 			token  | hunter2
 			""")
 	void readRefusesWithoutShowingAPassword(String field, String value) {

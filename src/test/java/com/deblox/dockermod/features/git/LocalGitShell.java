@@ -17,14 +17,14 @@ import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * Runs the real {@code git.sh} without a container. In the place of a deploy, it reads
- * the file {@code page} of the checkout.
+ * the file {@code page} of the checkout, and takes its further paths from {@code inputs}.
  *
  * @param home stands for the helper's {@code /tmp}
  */
 record LocalGitShell(Path home, Consumer<String> deployed) implements GitHelper.Shell {
 
 	@Override
-	public boolean isRunning() {
+	public boolean isUsable() {
 		return true;
 	}
 
@@ -61,9 +61,15 @@ record LocalGitShell(Path home, Consumer<String> deployed) implements GitHelper.
 	}
 
 	@Override
-	public InputStream runDockermod(String folder, List<String> arguments) {
-		this.deployed.accept(run(List.of("deploy", folder, "cat", "page"), ""));
+	public InputStream start(List<String> words) {
+		this.deployed.accept(run(words, ""));
 		return new ByteArrayInputStream(new byte[0]);
+	}
+
+	@Override
+	public List<String> dockermod() {
+		return List.of("sh", "-c", "if [ $2 = --list-inputs ]; then xargs realpath -m <inputs; else cat page; fi",
+				"sh");
 	}
 
 	@Override

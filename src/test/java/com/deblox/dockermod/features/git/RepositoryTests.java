@@ -21,6 +21,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -54,6 +56,7 @@ class RepositoryTests extends AbstractFollowingTests {
 	@BeforeEach
 	void serve() throws IOException {
 		this.server = new GitServer(this.folder, "127.0.0.1");
+		Files.writeString(this.server.file("app/inputs"), "../src ../theme/style.css /etc");
 		this.server.push("app/page", "one");
 		this.url = this.server.serveSsh();
 		GitHelper shared = newHelper();
@@ -64,9 +67,7 @@ class RepositoryTests extends AbstractFollowingTests {
 		}).given(this.helpers).withNew(any(), any());
 		GitSource.Access access = shared.prepare(GitAddress.parse(this.url));
 		this.server.allow(access.publicKey());
-		ObjectNode body = body();
-		body.putArray("watch").add("src");
-		this.store.connect(GitSource.read(SHOP, body, Caller.TOKEN).with(access));
+		this.store.connect(GitSource.read(SHOP, body(), Caller.TOKEN).with(access));
 		this.deployed.clear();
 		round("a");
 	}
@@ -114,9 +115,10 @@ class RepositoryTests extends AbstractFollowingTests {
 	}
 
 	@Test
-	void onlyCommitsInThePathAndTheWatchedOnesAreDeployed() throws IOException {
-		this.server.push("application/page", "of another project");
+	void onlyCommitsWithFilesOfTheProjectAreDeployed() throws IOException {
+		String skipped = this.server.push("application/page", "of another project");
 		round("a");
+		assertThat(summary()).endsWith("was deployed, and " + skipped + " changes no file of the project");
 		assertThat(this.deployed).hasSize(1);
 		this.server.push("src/main.c", "");
 		round("a");
@@ -158,7 +160,8 @@ class RepositoryTests extends AbstractFollowingTests {
 	void refusedKeyIsAProblemUntilItIsAllowedAgain() throws IOException {
 		this.server.allow("");
 		this.server.push("app/page", "two");
-		assertThat(problemOfFailingChecks()).contains("Permission denied");
+		assertThat(problemOfFailingChecks()).contains("Permission denied", "give the repository the deploy key")
+			.doesNotContain("Please");
 		this.server.allow(this.store.get(SHOP.projectName()).source().access().publicKey());
 		round("a");
 		assertThat(problems()).isEmpty();
@@ -179,21 +182,37 @@ class RepositoryTests extends AbstractFollowingTests {
 		String authority = Files.readString(this.server.authority());
 		this.server.push("app/page", "two");
 		this.store.connect(GitSource.read(SHOP, body().put("token", GitServer.TOKEN), Caller.TOKEN));
-		assertThat(problemOfFailingChecks()).containsIgnoringCase("certificate").doesNotContain(GitServer.TOKEN);
+		assertThat(problemOfFailingChecks()).contains("--server-ca").doesNotContain(GitServer.TOKEN);
 		this.store
 			.connect(GitSource.read(SHOP, body().put("token", "hunter2").put("authority", authority), Caller.TOKEN));
-		assertThat(problemOfFailingChecks()).contains("Authentication failed").doesNotContain("hunter2");
+		assertThat(problemOfFailingChecks()).contains("Authentication failed", "--password-stdin")
+			.doesNotContain("hunter2");
 		this.store.connect(
 				GitSource.read(SHOP, body().put("token", GitServer.TOKEN).put("authority", authority), Caller.TOKEN));
 		round("a");
 		assertThat(this.deployed).containsExactly("one", "two");
 	}
 
-	@Test
-	void submoduleIsRefusedByName() {
-		this.server.git("update-index", "--add", "--cacheinfo", "160000," + "1".repeat(40) + ",app/lib");
+	@ParameterizedTest
+	@ValueSource(strings = { "app/lib", "src/lib", "theme" })
+	void submoduleOfTheProjectIsRefusedByName(String path) {
+		addSubmodule("unused");
+		round("a");
+		assertThat(problems()).isEmpty();
+		addSubmodule(path);
+		assertRefused("Submodules are not supported, and " + path + " is one");
+	}
+
+	private void addSubmodule(String path) {
+		this.server.git("update-index", "--add", "--cacheinfo", "160000," + "1".repeat(40) + "," + path);
 		this.server.git("commit", "-q", "-m", "submodule");
-		assertRefused("Submodules are not supported, and app/lib is one");
+	}
+
+	@Test
+	void commitWhoseInputsAreUnknownIsRefused() throws IOException {
+		this.server.git("rm", "-q", "app/inputs");
+		this.server.push("app/page", "two");
+		assertRefused("only the files of its commit");
 	}
 
 	@Test
