@@ -75,10 +75,14 @@ explain() {
 
 # head URL BRANCH prints the commit of the branch.
 command_head() {
-  local refs commit ref
   sign_in
   # The post-quantum exchange of OpenSSH 9 would take two thirds of a check's CPU time, and only the ids of commits travel here.
   GIT_SSH_COMMAND+=' -o KexAlgorithms=^curve25519-sha256'
+  find_head "$@"
+}
+
+find_head() {
+  local refs commit ref
   refs=$(timeout 40 "${git[@]}" ls-remote -- "$1" "refs/heads/$2" 2>"$keys/errors") || fail "$(explain "$1" "$(<"$keys/errors")")"
   while read -r commit ref; do
     [[ $ref != "refs/heads/$2" ]] || { echo "$commit" && return; }
@@ -88,9 +92,18 @@ command_head() {
 
 # fetch URL BRANCH checks the branch out, and prints its commit. Nothing in the repository runs: git copies no hooks and no settings.
 command_fetch() {
+  local head errors
   sign_in
-  timeout 600 "${git[@]}" clone --quiet --depth 1 --no-tags --template= --branch "$2" -- "$1" "$CHECKOUT" || fail "Git cannot fetch $1."
-  git -C "$CHECKOUT" rev-parse HEAD
+  head=$(find_head "$@")
+  if errors=$(timeout 600 "${git[@]}" clone --quiet --depth 1 --no-tags --template= --branch "$2" -- "$1" "$CHECKOUT" 2>&1); then
+    git -C "$CHECKOUT" rev-parse HEAD
+  elif [[ $errors == *'No space left on device'* ]] || (($(df --output=avail "$HOME" | tail -n 1) < 1024)); then
+    # examine refuses this commit, so that it is not fetched again each minute
+    rm -rf "$CHECKOUT"
+    echo "$head"
+  else
+    fail "$(explain "$1" "$errors")"
+  fi
 }
 
 # enter FOLDER prepares a run of dockermod in that folder of the checkout.
@@ -107,6 +120,7 @@ enter() {
 # examine FOLDER COMMAND... prints a digest of the files that a deploy reads. The command lists their paths.
 command_examine() {
   local path listed paths=("$1")
+  [[ -d $CHECKOUT ]] || fail "A checkout can have 600 MB, and this commit needs more: move its large files out of the repository, or deploy from CI."
   cd "$CHECKOUT"
   [[ $1 == . || $(git cat-file -t "HEAD:$1" 2>/dev/null) == tree ]] || fail "The commit has no folder $1."
   check_files "$1"

@@ -152,7 +152,7 @@
     <History {project} onstarted={started} />
   {:else}
     {#if owner && node.may('create')}<Warning tone="info" text="Only {owner} can open the files and the history of this project here. An administrator uses the dockermod command with --owner." />{/if}
-    {#if found && node.may('create')}<Branch {name} owner={owner ?? ''} />{/if}
+    {#if node.may('create')}<Branch {name} owner={owner ?? ''} />{/if}
     {#each away as { host, total } (host.dockerInstance)}
       <Away {host} tone="bad" effect="and has {count(total, 'container')} of this project">
         <p>Bring <a href="/ui/nodes/{host.dockerInstance}">{host.dockerInstance}</a> back. If the project's networks are spread, a deploy replaces its replicas on the other hosts, except those with data there.</p>

@@ -88,6 +88,14 @@ public final class GitCommand implements Runnable {
 					+ text(one, "summary"));
 	}
 
+	/** Says that a project does not exist, or only as a branch without a deploy. */
+	static CommandException noSuchProject(Invocation command, ProjectRun run) {
+		return new CommandException(ExitStatus.FAILED,
+				"No such project: " + run.name() + ". " + describe(command, run::mayMean, (missing) -> {
+				}).map((branch) -> "Until 'dockermod git disconnect', it follows the branch " + branch)
+					.orElse("'dockermod projects' lists the names"));
+	}
+
 	/** Names the connections that need no token of a person, and so outlast it. */
 	public static Stream<String> describeOf(String person, Invocation command) {
 		return ProjectFacts.read(command, PATH, command.err()::printNow)
@@ -168,8 +176,14 @@ public final class GitCommand implements Runnable {
 	int resume(@Mixin OwnedProjectOption project,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		ProjectRun run = project.open(this.parent, null);
-		return dryRun ? preview(run, "resume") : report(ask("POST", path(run, "resume"), null),
-				"%s deploys the new commits of %s. To repeat the last one, run 'dockermod git check --again -p %s'.");
+		if (dryRun) {
+			return preview(run, "resume");
+		}
+		JsonNode branch = ask("POST", path(run, "resume"), null);
+		return report(branch,
+				"%s deploys the new commits of %s. "
+						+ (branch.has("commit") ? "To repeat the last one, run 'dockermod git check --again -p %s'."
+								: "The next check deploys the newest one."));
 	}
 
 	@Command(description = "Forgets the branch, with its key or token. The project runs on.")

@@ -101,8 +101,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 		String home = text(opened, "dockerInstance");
 		if (opened.path("files").isEmpty() && !hasContainers(run)) {
 			checkNoOtherOwner(run);
-			throw new CommandException(ExitStatus.FAILED,
-					"No such project: " + name + ". 'dockermod projects' lists the names");
+			throw GitCommand.noSuchProject(this.parent, run);
 		}
 		if (dryRun) {
 			List<String> names = CliJson.texts(new DryRun(this.parent).preview(run.previewPath("down", home), null),

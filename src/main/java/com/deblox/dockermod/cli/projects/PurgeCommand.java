@@ -62,9 +62,7 @@ final class PurgeCommand implements Callable<Integer> {
 		Invocation command = this.projects.parent();
 		ProjectRun run = this.project.open(command, this.name);
 		String name = ProjectName.of(run.owner(), run.name()).key();
-		JsonNode plan = command.node()
-			.exchangeIfKnown("POST", run.previewPath("purge", this.node).with("volumes", this.volumes), null,
-					DryRun.TIME, "cannot purge a project: upgrade it first");
+		JsonNode plan = plan(command, run);
 		print(plan.path("items"), command.out());
 		if (this.dryRun) {
 			return ExitStatus.SUCCESS;
@@ -75,6 +73,18 @@ final class PurgeCommand implements Callable<Integer> {
 		purge(run, plan);
 		command.out().printNow("The project " + name + " is purged.");
 		return ExitStatus.SUCCESS;
+	}
+
+	private JsonNode plan(Invocation command, ProjectRun run) {
+		try {
+			return command.node()
+				.exchangeIfKnown("POST", run.previewPath("purge", this.node).with("volumes", this.volumes), null,
+						DryRun.TIME, "cannot purge a project: upgrade it first");
+		}
+		catch (CommandException ex) {
+			throw String.valueOf(ex.getMessage()).startsWith("No such project") ? GitCommand.noSuchProject(command, run)
+					: ex;
+		}
 	}
 
 	private static void print(JsonNode items, LinePrinter out) {

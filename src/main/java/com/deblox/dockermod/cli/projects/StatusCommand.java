@@ -62,10 +62,9 @@ public final class StatusCommand implements Callable<Integer> {
 			.filter((one) -> this.node == null || this.node.equals(text(one, "dockerInstance")))
 			.toList();
 		if (containers.isEmpty() && listed.isEmpty()) {
-			throw new CommandException(ExitStatus.FAILED,
-					this.missing.isEmpty() ? "No such project: " + name + ". 'dockermod projects' lists the names"
-							: "The project " + name + " was not found, but the answer is incomplete: "
-									+ String.join("; ", this.missing));
+			throw this.missing.isEmpty() ? GitCommand.noSuchProject(this.parent, named)
+					: new CommandException(ExitStatus.FAILED, "The project " + name
+							+ " was not found, but the answer is incomplete: " + String.join("; ", this.missing));
 		}
 		this.parent.out().print("Project: " + name + facts.owner().replaceFirst(".+", " of $0"));
 		listed.forEach(facts::printHome);

@@ -129,9 +129,14 @@ public final class Branches implements ProblemSource {
 	}
 
 	private NodeName homeOf(GitSource source) {
-		return this.states.findHome(source)
+		NodeName home = this.states.findHome(source)
 			.orElseThrow(() -> DataHost.refusal("The project " + source.project().name()
 					+ " has no single home now: if 'dockermod projects' shows it on several hosts, remove it from all but one"));
+		if (this.nodes.find(home) == null) {
+			throw DataHost.refusal("The home of " + source.project().name() + " is " + home
+					+ ", which the cluster does not have: recover that host, or connect again if no commit has ever run");
+		}
+		return home;
 	}
 
 	private EngineResponse send(NodeName home, DockerPath path, RequestContext context) {

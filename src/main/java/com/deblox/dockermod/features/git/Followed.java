@@ -59,7 +59,13 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 	 */
 	Optional<Problem> findProblem(NodeName home, Instant now, Instant upSince, Predicate<String> isUp) {
 		if (isPaused()) {
-			return Optional.empty();
+			// after a restore of the cluster, nobody has chosen the pause
+			return (this.mode.since() > 0) ? Optional.empty()
+					: Optional.of(problem(home, upSince.toEpochMilli(),
+							"pushes deploy nothing since " + this.mode.pausedBy() + ": run "
+									+ this.source.command("resume") + ", which deploys the newest commit, or "
+									+ this.source.command("pause"),
+							""));
 		}
 		long limit = now.minus(PATIENCE).toEpochMilli();
 		long last = Math.max(this.check.time(), this.mode.since());

@@ -135,7 +135,7 @@ class ChangesByHandTests extends AbstractFollowingTests {
 	}
 
 	@Test
-	void restoredClusterIsPaused() {
+	void restoredClusterIsPausedAndThatIsAProblem() {
 		MemoryMap<GitEntry> restored = new MemoryMap<>();
 		this.entries.map.copy()
 			.all()
@@ -143,8 +143,10 @@ class ChangesByHandTests extends AbstractFollowingTests {
 			.stream()
 			.filter((entry) -> entry.key().startsWith(GitStore.SOURCE))
 			.forEach(restored.map::put);
-		assertThat(new GitStore(restored.map, this.clock).get(SHOP.projectName()).describe())
-			.startsWith("paused by the restore of the cluster");
+		Followed followed = new GitStore(restored.map, this.clock).get(SHOP.projectName());
+		assertThat(followed.describe()).startsWith("paused by the restore of the cluster");
+		assertThat(followed.findProblem(SHOP.home(), this.now, this.now, (node) -> true).orElseThrow().reason())
+			.contains("'dockermod git resume -p shop'");
 	}
 
 }

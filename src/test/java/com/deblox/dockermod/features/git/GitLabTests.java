@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.git;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,6 +71,10 @@ class GitLabTests extends LabTests {
 		Dockermod refused = run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", "node2");
 		assertThat(refused.out()).contains("SHA256:", branch().path("deployKey").asString());
 		assertThat(refused.err()).contains("root on all hosts", "Permission denied", "stays connected");
+		for (List<String> words : List.of(List.of("status"), List.of("projects", "remove"),
+				List.of("projects", "purge"))) {
+			assertThat(run(1, words.toArray(String[]::new)).err()).contains("git disconnect", "Permission denied");
+		}
 		this.server.allow(branch().path("deployKey").asString());
 		assertThat(run(0, "git", "check").out()).contains("is deployed on node2");
 		assertThat(inWeb("cat /page /built; echo $PASSWORD")).isEqualTo("onebuilt\nthe-secret");
@@ -137,10 +142,16 @@ class GitLabTests extends LabTests {
 		assertThat(run(1, "git", "check").out()).contains("a push has no home folder");
 		this.server.push("app/compose.yaml", COMPOSE.replace("./page:/page:ro", "../other:/page"));
 		assertThat(run(1, "git", "check").out()).contains("by hand with --force");
+		try (RandomAccessFile large = new RandomAccessFile(this.server.file("large").toFile(), "rw")) {
+			large.setLength(700L << 20);
+		}
+		this.server.push("app/compose.yaml", COMPOSE);
+		assertThat(run(1, "git", "check").out()).contains("can have 600 MB");
+		assertThat(run(1, "git", "check").out()).contains("no new commit");
 		assertThat(DeployLab.containers()).isEqualTo(first);
 
 		DeployLab.docker("stop", "shop-web-1");
-		this.server.git("reset", "-q", "--hard", "HEAD~5");
+		this.server.git("reset", "-q", "--hard", "HEAD~6");
 		this.server.push("app/page", "rewritten");
 		await(30).until(() -> node1.list().toString().contains("exited"));
 		assertThat(run(1, "git", "check").err()).contains("waits for the start of the project");
