@@ -4,7 +4,7 @@
 # overlay holds the changes of each host, and disappears with it.
 
 # The hosts reach no mirror, so they have what the package recommends.
-DEBIAN_PACKAGES=systemd,systemd-sysv,dbus,iproute2,iptables,zstd,sqlite3,restic,procps,ca-certificates,curl,adduser,openssh-client,openssh-server,docker.io,dnsmasq-base
+DEBIAN_PACKAGES=systemd,systemd-sysv,dbus,iproute2,iptables,zstd,sqlite3,restic,git,procps,ca-certificates,curl,adduser,openssh-client,openssh-server,docker.io,dnsmasq-base
 DEBIAN_BOOT_SECONDS=60
 DEBIAN_BASES=/var/cache/dockermod-lab
 # Java's cache from an installed package. It fits on every host with the same package, and takes a minute to make.

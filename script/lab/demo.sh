@@ -136,6 +136,7 @@ end_demo() {
     "$CLONE/script/cluster" wait
   fi
   demo_command dockermod projects purge "$DEMO" --yes
-  ((${#demo_images[@]} == 0)) || at_daemon node1 rmi "${demo_images[@]}" >/dev/null
+  # The cluster has copied them to a second host.
+  ((${#demo_images[@]} == 0)) || "$CLONE/script/cluster" docker rmi "${demo_images[@]}" >/dev/null
   rm -rf "$DEMO_FOLDER"
 }
