@@ -140,7 +140,8 @@ class GitLabTests extends LabTests {
 		assertThat(run(1, "git", "check").out()).contains("app/link");
 		this.server.push("app/compose.yaml", COMPOSE.replace("./page", "~/page"));
 		assertThat(run(1, "git", "check").out()).contains("a push has no home folder");
-		this.server.push("app/compose.yaml", COMPOSE.replace("./page:/page:ro", "../other:/page"));
+		Files.writeString(this.server.file("app/html/index.html"), "");
+		this.server.push("app/compose.yaml", COMPOSE.replace("./page:/page:ro", "./html:/html"));
 		assertThat(run(1, "git", "check").out()).contains("by hand with --force");
 		try (RandomAccessFile large = new RandomAccessFile(this.server.file("large").toFile(), "rw")) {
 			large.setLength(700L << 20);
