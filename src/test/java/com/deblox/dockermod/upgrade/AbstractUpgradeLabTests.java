@@ -111,6 +111,13 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 		awaitCluster();
 	}
 
+	/** Upgrades a node of a cluster that lacks a host. */
+	public void upgradeWithoutTheOthers(LabNode node) {
+		lab.run("stop", node.name());
+		start(node);
+		await(240).until(node::isReady);
+	}
+
 	/** Upgrades a node to a release that lies between its own and today's build. */
 	public void upgrade(LabNode node, Path release) {
 		lab.run("stop", node.name());

@@ -166,7 +166,7 @@ final class UpgradeWorkloads {
 
 	/**
 	 * The containers of an overlay reach each other by name, and no node takes a chosen
-	 * address for a fixed one.
+	 * address for a fixed one, or a path for broken.
 	 */
 	static final class Overlay implements UpgradeFeature {
 
@@ -189,6 +189,8 @@ final class UpgradeWorkloads {
 		@Override
 		public void check(LabNode via) {
 			ok(via.send("GET", "/networks/wide"));
+			assertThat(ok(via.send("GET", "/cluster/problems")).findValuesAsString("kind"))
+				.doesNotContain("path-broken");
 			String client = this.clients.get(via);
 			if (client != null) {
 				String line = "for name in " + String.join(" ", this.servers)

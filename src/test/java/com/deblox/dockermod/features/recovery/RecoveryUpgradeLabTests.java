@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,9 +60,9 @@ class RecoveryUpgradeLabTests extends AbstractUpgradeLabTests {
 		JsonNode first = awaitRunOn("node3", List.of());
 		String row = reports.run("logs", first.path("name").asString()).strip();
 		assertThat(row).isNotEmpty();
-		assertThat(shell(
-				"RESTIC_PASSWORD=test $0 backups setup repository --directory . && $0 backups run --directory .",
-				System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1 -jar " + old + "/dockermod.jar"))
+		assertThat(
+				shell("RESTIC_PASSWORD=test $0 backups setup repository --directory . && $0 backups run --directory .",
+						commandOf(old)))
 			.contains("2 of 2 backups are complete");
 
 		lab.nodes().forEach(this::upgrade);
@@ -79,6 +80,37 @@ class RecoveryUpgradeLabTests extends AbstractUpgradeLabTests {
 		awaitRunOn("node2", List.of());
 		repair();
 		assertThat(notes.deploy("--from-checkout", "--pull", "never")).containsPattern("db +keep");
+	}
+
+	@Test
+	void hostThatWasLostBeforeTheUpgradeComesBackFromAnOldHourlyBackup() throws IOException, InterruptedException {
+		assumeTrue(Lab.hasLandlock());
+		Path old = build(Released.latest());
+		install(old);
+		deploy(old, "notes", NOTES.replace("    volumes:", "    labels: {dockermod.backup: live}\n    volumes:"));
+		DeployLab.docker("exec", "notes-db-1", "sh", "-c", "echo night >/d/rows");
+		shell("RESTIC_PASSWORD=test $0 backups setup repository --directory . && $0 backups run --directory .",
+				commandOf(old));
+		DeployLab.docker("exec", "notes-db-1", "sh", "-c", "echo hour >/d/rows");
+		shell("$0 backups run --hourly --directory .", commandOf(old));
+		breaks("kill-host", "node3");
+		awaitLossOfNotes();
+
+		Stream.of(node1, node2).forEach(this::upgradeWithoutTheOthers);
+		awaitLossOfNotes();
+		shell("RESTIC_PASSWORD=test RESTIC_REPOSITORY=repository $0 nodes recover node3 --yes", "dockermod");
+		assertThat(DeployLab.docker("exec", "notes-db-1", "cat", "/d/rows")).isEqualTo("hour");
+	}
+
+	private static void awaitLossOfNotes() {
+		await(150).untilAsserted(() -> assertThat(List.of(node1, node2)).allSatisfy((node) -> {
+			assertThat(Lab.NODES).map(node::stateOf).containsExactly("up", "up", "lost");
+			assertThat(node.send("GET", "/cluster/losses").text()).contains("notes_data");
+		}));
+	}
+
+	private static String commandOf(Path build) {
+		return System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1 -jar " + build + "/dockermod.jar";
 	}
 
 	private DeployLab deploy(Path release, String name, String compose) throws IOException {
