@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.problems.Problem.Kind;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,11 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	}
 
 	@Nullable Problem problem() {
+		// the work of a helper reports its own failure, and a reboot ends an idle one
+		if (this.inspected.hasLabel(Labels.HELPER)
+				&& Provenance.isOfNode(this.inspected.name(), this.inspected.owner())) {
+			return null;
+		}
 		String error = this.inspected.error();
 		if (is("created", "exited", "dead") && !error.isEmpty()) {
 			return problem(is("dead") ? Kind.FAILED : Kind.START_FAILED, error, "");

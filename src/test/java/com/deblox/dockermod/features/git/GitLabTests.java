@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.git;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -143,8 +142,8 @@ class GitLabTests extends LabTests {
 		Files.writeString(this.server.file("app/html/index.html"), "");
 		this.server.push("app/compose.yaml", COMPOSE.replace("./page:/page:ro", "./html:/html"));
 		assertThat(run(1, "git", "check").out()).contains("by hand with --force");
-		try (RandomAccessFile large = new RandomAccessFile(this.server.file("large").toFile(), "rw")) {
-			large.setLength(700L << 20);
+		for (int i = 0; i < 70; i++) {
+			Files.writeString(this.server.file("large/" + i), "x".repeat(10 << 20));
 		}
 		this.server.push("app/compose.yaml", COMPOSE);
 		assertThat(run(1, "git", "check").out()).contains("can have 600 MB");

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
@@ -95,6 +96,18 @@ class ContainerWatchTests {
 		event("start", "", "");
 		is("running", 0, 0, "");
 		assertThat(after(5)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "dockermod-helper-dd111ec1c521-data, 0", "web, 1" })
+	void helperThatARebootHasEndedIsNoProblem(String name, int problems) {
+		is("exited", 255, 0, "");
+		this.daemon.answers(200,
+				"""
+						{"Name": "/%s", "Config": {"Labels": {"%s": "dd111ec1c521"}}, "State": {"Status": "exited", "ExitCode": 255, "FinishedAt": "%s"}}
+						"""
+					.formatted(name, Labels.HELPER, this.clock.instant()));
+		assertThat(after(5)).hasSize(problems);
 	}
 
 	@Test

@@ -213,7 +213,22 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageRe
 	}
 
 	List<JsonNode> problems(LabNode node) {
-		return node.send("GET", "/cluster/problems").json().required("problems").valueStream().toList();
+		return node.send("GET", "/cluster/problems")
+			.json()
+			.required("problems")
+			.valueStream()
+			.filter((one) -> !isRestartedProxy(one))
+			.toList();
+	}
+
+	/**
+	 * An nginx exits if it starts before its names resolve, and the lab has no systemd
+	 * that starts the name server before Docker. The problem tells of that for ten
+	 * minutes.
+	 */
+	private static boolean isRestartedProxy(JsonNode problem) {
+		return problem.path("kind").asString().equals("failed")
+				&& problem.path("name").asString().equals("site-proxy-1") && problem.path("restarts").asInt(0) > 0;
 	}
 
 }
