@@ -328,7 +328,7 @@ class InstallLabTests {
 						for _ in {1..60}; do ! says host-b=lost dockermod nodes --format '{{.Name}}={{.State}}' || break; sleep 2; done
 						dockermod nodes unregister host-b
 						dockermod cluster remove "$(getent hosts host-b | cut -d' ' -f1)"
-						says 'is ready*To have two again, run:*production backups setup' dockermod cluster install root@host-a root@host-d
+						says 'is ready*To have two again, run:*production backups setup' dockermod cluster install root@host-a admin@host-c root@host-d
 						dockermod --context production backups setup
 						[[ $(dockermod problems) != *backup-host-lost* ]]
 						""")));
