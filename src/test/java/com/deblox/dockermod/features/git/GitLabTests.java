@@ -70,10 +70,8 @@ class GitLabTests extends LabTests {
 		Dockermod refused = run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", "node2");
 		assertThat(refused.out()).contains("SHA256:", branch().path("deployKey").asString());
 		assertThat(refused.err()).contains("root on all hosts", "Permission denied", "stays connected");
-		for (List<String> words : List.of(List.of("status"), List.of("projects", "remove"),
-				List.of("projects", "purge"))) {
-			assertThat(run(1, words.toArray(String[]::new)).err()).contains("git disconnect", "Permission denied");
-		}
+		assertThat(List.of(run(1, "status"), run(1, "projects", "remove")))
+			.allSatisfy((result) -> assertThat(result.err()).contains("git disconnect", "Permission denied"));
 		this.server.allow(branch().path("deployKey").asString());
 		assertThat(run(0, "git", "check").out()).contains("is deployed on node2");
 		assertThat(inWeb("cat /page /built; echo $PASSWORD")).isEqualTo("onebuilt\nthe-secret");
@@ -275,6 +273,7 @@ class GitLabTests extends LabTests {
 	private void connect(String home) throws IOException {
 		this.server.push("app/page", "one");
 		run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", home);
+		assertThat(run(1, "projects", "purge").err()).contains("git disconnect");
 		this.server.allow(branch().path("deployKey").asString());
 		run(0, "git", "check");
 	}
