@@ -10,9 +10,11 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.failover.FailoverStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +29,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
@@ -126,6 +130,28 @@ class RepositoryTests extends AbstractFollowingTests {
 		this.server.push("app/conf/nginx.conf", "");
 		round("a");
 		assertThat(this.deployed).hasSize(3);
+	}
+
+	@Test
+	void secondProjectOfAHostWaitsForTheBuildOfTheFirst() throws IOException {
+		ProjectId blog = new ProjectId("blog", "", "a");
+		this.store.connect(
+				GitSource.read(blog, body(), Caller.TOKEN).with(this.store.get(SHOP.projectName()).source().access()));
+		Checker checker = new Checker(this.store, this.states, this.helpers, this.announcements, SHOP.home(),
+				this.clock);
+		Consumer<ProjectId> check = (project) -> checker.check(project.projectName(), false, new RunOutput(() -> {
+		}));
+		willAnswer((call) -> {
+			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> check.accept(blog))
+				.withMessageContaining("waits for another deploy on a");
+			call.<Consumer<GitHelper>>getArgument(1).accept(newHelper());
+			return null;
+		}).given(this.helpers).withNew(argThat((source) -> source.project().equals(SHOP)), any());
+		this.server.push("app/page", "two");
+		check.accept(SHOP);
+		assertThat(this.deployed).containsExactly("one", "two");
+		check.accept(blog);
+		assertThat(this.deployed).containsExactly("one", "two", "two");
 	}
 
 	@Test
