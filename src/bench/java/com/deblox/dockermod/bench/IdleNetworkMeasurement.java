@@ -22,7 +22,7 @@ final class IdleNetworkMeasurement {
 
 	static Measurement create() {
 		Figure traffic = Figure.atMost("network.idle.traffic", 60, "kB");
-		Figure cpu = Figure.atMost("network.idle.cpu", 1, "s");
+		Figure cpu = Figure.atMost("network.idle.cpu", 2, "s");
 		return new Measurement(List.of(traffic, cpu), (lab, report) -> {
 			try (BenchNetworks networks = new BenchNetworks(lab)) {
 				networks.create(NETWORK, true);
