@@ -82,9 +82,9 @@ class ModularityTests {
 	@Test
 	void newCodeAsksTheDirectoryOfProjects() throws IOException {
 		assertThat(usersOutsideTheIndex("Labels\\.HOME")).isSubsetOf("DockerEvent", "ContainerRow", "NetworkRoutes",
-				"NetworkCreate", "HostVolumes", "ComposeProject", "Takeover", "MovePlanner", "TargetBuilder",
-				"OneOffCommand", "ServicePlacement", "StatusCommand", "EventLines", "OwnerLabel", "Locations",
-				"SingleCreate");
+				"NetworkCreate", "HostVolumes", "ComposeProject", "Takeover", "AwaitedHomeFilter", "MovePlanner",
+				"TargetBuilder", "OneOffCommand", "ServicePlacement", "StatusCommand", "EventLines", "OwnerLabel",
+				"Locations", "SingleCreate");
 		assertThat(usersOutsideTheIndex("\\bProjectHomes\\b")).isSubsetOf("ProjectDirectory", "HoldScopes", "Placement",
 				"ComposeProjects", "LocalityFilter");
 		assertThat(usersOutsideTheIndex("\\.(byProject|nodesOfVolumes|nodesOfNetworks)\\(")).isSubsetOf(

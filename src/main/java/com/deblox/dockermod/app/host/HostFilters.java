@@ -41,6 +41,7 @@ import com.deblox.dockermod.features.moves.MoveFilter;
 import com.deblox.dockermod.features.overlay.OverlayFilter;
 import com.deblox.dockermod.features.problems.FailedStarts;
 import com.deblox.dockermod.features.projectfiles.FileSupplyFilter;
+import com.deblox.dockermod.features.recovery.AwaitedHomeFilter;
 import com.deblox.dockermod.features.snapshots.SnapshotFilter;
 import com.deblox.dockermod.features.stats.StatsFilter;
 import com.deblox.dockermod.features.updates.RecreationFilter;
@@ -82,6 +83,8 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param limits holds users to the limits of the owner
  * @param homes corrects the labels that an update takes over from a cloned or renamed
  * host
+ * @param awaitedHomes keeps a lost home in the labels while its data is awaited. It comes
+ * after {@code homes}, which writes the heir
  * @param failoverFilter upholds the failover policies of containers that fail over
  * @param fileSupply writes the files of a compose project that a new container mounts
  * @param records records the request for each new container
@@ -108,9 +111,9 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 		HistoryFilter history, KeptLogFilter keptLogs, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
 		SnapshotFilter snapshots, GitFilter git, RecreationFilter recreation, FilesFilter files, BuildsFilter builds,
 		IndexFilter index, LabelWarnings labels, IngressFilter ingress, RightsFilter rights, LimitsFilter limits,
-		HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records,
-		EarlyCheckFilter earlyChecks, LogKeeper logKeeper, LogSearchFilter logSearch, StatsFilter stats,
-		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
+		HomeFilter homes, AwaitedHomeFilter awaitedHomes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
+		RecordFilter records, EarlyCheckFilter earlyChecks, LogKeeper logKeeper, LogSearchFilter logSearch,
+		StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
 		ImagePruneFilter imagePrunes, ContainerPruneFilter containerPrunes, VolumePruneFilter volumePrunes,
 		ImageIdFilter imageIds, ImageExportFilter imageExports, NetworkIdFilter networkIds, SubnetFilter subnets,
 		NetworkGuardFilter networkGuard) {
@@ -119,8 +122,8 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.keptLogs,
 				this.backups, this.moves, this.compose, this.snapshots, this.git, this.recreation, this.files,
 				this.builds, this.index, this.labels, this.ingress, this.rights, this.limits, this.homes,
-				this.failoverFilter, this.fileSupply, this.records, this.earlyChecks, this.logKeeper, this.logSearch,
-				this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
+				this.awaitedHomes, this.failoverFilter, this.fileSupply, this.records, this.earlyChecks, this.logKeeper,
+				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
 				this.containerPrunes, this.volumePrunes, this.imageIds, this.imageExports, this.networkIds,
 				this.subnets, this.networkGuard);
 	}

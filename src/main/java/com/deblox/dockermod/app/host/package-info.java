@@ -5,7 +5,7 @@
 		allowedDependencies = { "traffic", "audit", "backups", "builds", "failover", "files", "history", "leases",
 				"limits", "logs", "moves", "overlay", "problems", "stats", "updates", "images", "index", "networks",
 				"recreation", "rights", "membership", "rejoin", "docker", "engine", "deploys", "projectfiles",
-				"snapshots", "ingress", "projects", "git" })
+				"snapshots", "ingress", "projects", "git", "recovery" })
 @NullMarked
 package com.deblox.dockermod.app.host;
 

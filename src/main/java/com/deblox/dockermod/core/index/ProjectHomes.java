@@ -167,8 +167,9 @@ public record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex
 	}
 
 	/**
-	 * Newer containers have the heir in their labels. So a first home that returns
-	 * without any part of the project, as after a new installation, does not get it back.
+	 * Once the data is no longer awaited, new containers have the heir in their labels.
+	 * So a first home that returns without any part of the project, as after a new
+	 * installation, does not get it back.
 	 * @param indexed the home that the index has so far
 	 */
 	private NodeName keepHeir(String project, NodeName first, NodeName indexed) {

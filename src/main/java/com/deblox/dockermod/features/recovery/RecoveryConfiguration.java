@@ -8,7 +8,8 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ HostInventory.class, PartRetirement.class, HostReturn.class, LossWatch.class, LostDataGuard.class,
-		LossProblems.class, DuplicateReplicas.class, LossReport.class, LossesController.class })
+		AwaitedHomeFilter.class, LossProblems.class, DuplicateReplicas.class, LossReport.class,
+		LossesController.class })
 class RecoveryConfiguration {
 
 	/** Starts late, because a retirement passes all filters of the host. */

@@ -27,7 +27,7 @@ class HostFiltersTests {
 
 	@ParameterizedTest
 	@CsvSource({ "GET, containers/x/json, RightsFilter RecordFilter OverlayFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/create, RecreationFilter LabelWarnings RightsFilter LimitsFilter HomeFilter FailoverFilter FileSupplyFilter RecordFilter EarlyCheckFilter FailedStarts OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/create, RecreationFilter LabelWarnings RightsFilter LimitsFilter HomeFilter AwaitedHomeFilter FailoverFilter FileSupplyFilter RecordFilter EarlyCheckFilter FailedStarts OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/recreate, MoveFilter RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter FailoverFilter RecordFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
 			"POST, networks/create, IndexFilter RightsFilter LimitsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
