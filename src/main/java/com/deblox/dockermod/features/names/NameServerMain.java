@@ -6,7 +6,6 @@ import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 
 import com.deblox.dockermod.base.linux.FirewallChain;
 
@@ -28,9 +27,10 @@ public final class NameServerMain {
 
 	public static void main(String[] args) throws InterruptedException {
 		StoredNames names = new StoredNames(Path.of(args[0]));
+		StoredRules rules = new StoredRules(() -> names.read().firewall(), FirewallChain::apply);
 		Mode mode = Mode.valueOf(args[1]);
 		if (mode == Mode.FIREWALL) {
-			applyRules(names.read().firewall());
+			rules.apply();
 			return;
 		}
 		NameZone zone = new NameZone(names::read, NameTable::readDevices, NameServer.DNS_PORT, InstantSource.system());
@@ -38,9 +38,11 @@ public final class NameServerMain {
 				(System.inheritedChannel() instanceof DatagramChannel inherited) ? inherited : null, zone)) {
 			// a node waits for this line before it ends an older process
 			System.err.println("The name server listens at the port " + NameServer.PORT);
-			for (long tick = 0; mode == Mode.ALWAYS || names.exists(); tick++) {
+			// a node or a unit that starts this process has seen to the rules, and a
+			// node that it has not heard yet can be changing them
+			for (long tick = (mode == Mode.ALWAYS) ? 0 : 1; mode == Mode.ALWAYS || names.exists(); tick++) {
 				if (tick % TICKS == 0 && !zone.hasNode()) {
-					applyRules(names.read().firewall());
+					rules.apply();
 				}
 				Thread.sleep(TICK);
 			}
@@ -51,17 +53,6 @@ public final class NameServerMain {
 			// each new start would fail, too
 			Thread.sleep(TICK.multipliedBy(TICKS));
 			System.exit(1);
-		}
-	}
-
-	private static void applyRules(List<FirewallChain> chains) {
-		try {
-			if (!chains.isEmpty()) {
-				FirewallChain.apply(chains);
-			}
-		}
-		catch (IOException ex) {
-			System.err.println("Containers may not reach the name server, because " + ex.getMessage());
 		}
 	}
 
