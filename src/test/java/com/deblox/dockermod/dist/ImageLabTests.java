@@ -29,10 +29,11 @@ class ImageLabTests extends LabTests {
 
 	private static final String CACHE = "/var/cache/dockermod/application.aot";
 
-	@TempDir
-	static Path folder;
+	private final NodeImage image;
 
-	private final NodeImage image = new NodeImage(lab, folder);
+	ImageLabTests(@TempDir Path folder) {
+		this.image = new NodeImage(lab, folder);
+	}
 
 	/** Before the lab's own nodes come back to the same ports. */
 	@AfterEach
