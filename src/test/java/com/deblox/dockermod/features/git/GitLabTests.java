@@ -45,6 +45,8 @@ class GitLabTests extends LabTests {
 
 	@BeforeEach
 	void serve() throws IOException {
+		// other classes leave logs of a project with this name
+		purge();
 		this.server = GitServer.forLab(this.folder);
 		Files.writeString(this.server.file("app/compose.yaml"), COMPOSE);
 	}
@@ -53,6 +55,10 @@ class GitLabTests extends LabTests {
 	void clean() {
 		this.server.close();
 		repair();
+		purge();
+	}
+
+	private static void purge() {
 		for (String owner : List.of("-", "alice")) {
 			node1.send("DELETE", "/cluster/git/shop?owner=" + owner);
 			Dockermod.run(node1, "projects", "purge", "shop", "--owner", owner, "--volumes", "--yes");

@@ -30,7 +30,8 @@ class IngressChangesLabTests extends AbstractIngressLabTests {
 			assertThat(wrong.toString()).contains("node1, node2 cannot connect to it", "The deploy is rolled back")
 				.doesNotContain("Stopping the old one");
 			Dockermod renamed = deploy("three", (file) -> file.replace("web:", "front:"));
-			assertThat(renamed.status()).as(renamed.toString()).isZero();
+			assertThat(renamed.err()).contains("would remove all services", "Nothing has changed");
+			run("deploy", "--project-directory", this.folder.toString(), "--force");
 		})).isEmpty();
 		assertThat(visitor.get(node2, this.shop, "/")).contains("page of three");
 		await(30).untilAsserted(() -> assertThat(run("domains")).containsPattern(" site/front +2/2"));

@@ -80,7 +80,15 @@ class PrivatePagesLabTests extends AbstractIngressLabTests {
 		breaks("kill", node);
 		proxies.forEach((proxy) -> visitor.await(proxy, this.shop, "/", "page of web"));
 		String address = atDaemon(node, ADDRESS + "web");
-		atDaemon(node, "docker kill web admin && docker wait web admin && docker start admin && docker start web");
+		String other = atDaemon(node, ADDRESS + "admin");
+		atDaemon(node, "docker kill web admin && docker wait web admin");
+		if (!network.equals("bridge")) {
+			// in an overlay, a restart keeps the addresses
+			atDaemon(node, ("docker network disconnect %1$s web && docker network disconnect %1$s admin && "
+					+ "docker network connect --ip %2$s %1$s admin && docker network connect --ip %3$s %1$s web")
+				.formatted(network, address, other));
+		}
+		atDaemon(node, "docker start admin && docker start web");
 		assertThat(atDaemon(node, ADDRESS + "admin")).isEqualTo(address);
 		for (LabNode proxy : proxies) {
 			await(60).until(() -> OverlayLab.onHost(proxy.name(), "curl -sm 2 --noproxy '*' " + address + " || true")

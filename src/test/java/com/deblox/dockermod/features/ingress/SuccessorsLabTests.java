@@ -46,22 +46,24 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 	@Test
 	void ownProxyReturnsIfTheChangeToOursFails() {
 		String ports = "ports: ['80:80']";
-		succeed(service("proxy", "", ports));
+		// one service stays, because a deploy objects to the removal of all
+		String db = service("db", "", "hostname: db");
+		succeed(db, service("proxy", "", ports));
 		assertThat(Dockermod.run(node1, "ingress", "add", "node1").err()).contains("port 80 is taken");
-		assertThat(deployAll(service("proxy", "", ports + ", " + site(""))).toString())
+		assertThat(deployAll(db, service("proxy", "", ports + ", " + site(""))).toString())
 			.contains("remove that from its ports", "Nothing has changed");
 		assertThat(deploy("",
-				(file) -> "{name: site, networks: {default: {labels: {dockermod.placement: spread}}}, services: {"
-						+ service("web", "", site("")) + "}}")
+				(file) -> "{name: site, networks: {default: {labels: {dockermod.placement: spread}}}, services: {" + db
+						+ ", " + service("web", "", site("")) + "}}")
 			.toString()).contains("proxy cannot return", "Nothing has changed");
-		assertThat(deployAll(service("web", "sleep 12; exit 1;", site(""))).toString())
+		assertThat(deployAll(db, service("web", "sleep 12; exit 1;", site(""))).toString())
 			.contains("The sites have downtime", "The deploy is rolled back");
 		await(30).ignoreExceptions().untilAsserted(() -> {
 			try (Socket socket = Visitor.connect(node1, 80)) {
 				assertThat(Visitor.get(socket, this.shop, "/")).contains("page of proxy");
 			}
 		});
-		succeed(service("web", "", site("")));
+		succeed(db, service("web", "", site("")));
 		assertThat(Dockermod.run(node1, "rollback", "site").toString()).contains("dockermod ingress remove node1",
 				"Nothing has changed");
 		visitor().await(node1, this.shop, "/", "page of web");
