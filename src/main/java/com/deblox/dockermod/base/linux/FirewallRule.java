@@ -15,6 +15,12 @@ public record FirewallRule(String protocol, String ports, String link, String so
 	/** The interfaces of the networks that users create. */
 	public static final String BRIDGES = "br-*";
 
+	/**
+	 * Only a daemon that starts after firewalld puts its bridges into the zone that
+	 * accepts their packets.
+	 */
+	private static final String RESTART_DOCKER = "restart Docker if 'firewall-cmd --get-active-zones' lacks the zone docker, and otherwise ";
+
 	public static FirewallRule on(String link, String protocol, String ports) {
 		return new FirewallRule(protocol, ports, link, "");
 	}
@@ -34,7 +40,8 @@ public record FirewallRule(String protocol, String ports, String link, String so
 		return switch (firewall) {
 			case UFW -> "run 'ufw allow in" + part(" on ", this.link.replace('*', '+')) + part(" from ", this.source)
 					+ " to any port " + this.ports.replace('-', ':') + " proto " + this.protocol + "'";
-			case FIREWALLD -> "run 'firewall-cmd --permanent " + firewalldOption() + " && firewall-cmd --reload'";
+			case FIREWALLD -> (this.link.equals(BRIDGES) ? RESTART_DOCKER : "") + "run 'firewall-cmd --permanent "
+					+ firewalldOption() + " && firewall-cmd --reload'";
 			case NFTABLES -> "add '" + (this.link.isEmpty() ? "" : "iifname \"" + this.link + "\" ")
 					+ (this.source.isEmpty() ? "" : (isIpv6() ? "ip6" : "ip") + " saddr " + this.source + " ")
 					+ this.protocol + " dport " + this.ports + " accept' to the input chain of the firewall";
@@ -47,8 +54,11 @@ public record FirewallRule(String protocol, String ports, String link, String so
 			return "--add-rich-rule=\"rule family=" + (isIpv6() ? "ipv6" : "ipv4") + " source address=" + this.source
 					+ " port port=" + this.ports + " protocol=" + this.protocol + " accept\"";
 		}
-		return (this.link.isEmpty() || this.link.equals(BRIDGES)) ? "--add-port=" + this.ports + "/" + this.protocol
-				: "--zone=trusted --add-interface=" + this.link;
+		String port = "--add-port=" + this.ports + "/" + this.protocol;
+		if (this.link.equals(BRIDGES)) {
+			return "--zone=docker " + port;
+		}
+		return this.link.isEmpty() ? port : "--zone=trusted --add-interface=" + this.link;
 	}
 
 	private boolean isIpv6() {

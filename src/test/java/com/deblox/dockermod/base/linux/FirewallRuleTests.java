@@ -25,7 +25,8 @@ class FirewallRuleTests {
 	void remedyForTheBridgesWritesWildcardAndRangeAsTheFirewallDoes() {
 		assertThat(Stream.of(FirewallKind.values()).map(FirewallRule.on("br-*", "tcp", "5710-5729")::remedy))
 			.containsExactly("run 'ufw allow in on br-+ to any port 5710:5729 proto tcp'",
-					"run 'firewall-cmd --permanent --add-port=5710-5729/tcp && firewall-cmd --reload'",
+					"restart Docker if 'firewall-cmd --get-active-zones' lacks the zone docker, and otherwise "
+							+ "run 'firewall-cmd --permanent --zone=docker --add-port=5710-5729/tcp && firewall-cmd --reload'",
 					"add 'iifname \"br-*\" tcp dport 5710-5729 accept' to the input chain of the firewall");
 	}
 

@@ -287,6 +287,9 @@ class InstallLabTests {
 						printf 'ControlMaster auto\\nControlPath ~/.ssh/%%C\\nControlPersist 60\\n' >>~/.ssh/config
 						ssh root@host-b 'apt-get -qq update && apt-get -qq install --no-install-recommends docker.io firewalld >/dev/null &&
 						  systemctl start firewalld && ! command -v docker'
+						# Docker has started before firewalld, so its containers reach nobody.
+						says 'On host-b, the firewall*Fix: restart Docker*fix these errors' $install
+						ssh root@host-b systemctl restart docker
 						$install
 						docker --context production volume create kept
 						ssh root@host-a 'ufw allow 22/tcp && ufw --force enable'
