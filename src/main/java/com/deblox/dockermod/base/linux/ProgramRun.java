@@ -27,9 +27,9 @@ public record ProgramRun(boolean succeeded, boolean timedOut, @SuppressWarnings(
 	 */
 	public static ProgramRun of(ProcessBuilder program, String input, Duration limit) throws IOException {
 		Process process = program.start();
-		// the kill also ends the reads below
+		// the kill also ends the reads below, which can stall all virtual threads
 		CompletableFuture<Boolean> killed = CompletableFuture.supplyAsync(() -> killAfter(limit, process),
-				Thread::startVirtualThread);
+				Thread.ofPlatform().daemon()::start);
 		try (InputStream out = process.getInputStream(); InputStream err = process.getErrorStream()) {
 			try (OutputStream in = process.getOutputStream()) {
 				in.write(input.getBytes(StandardCharsets.UTF_8));

@@ -55,7 +55,9 @@ final class Restic extends BulkStream {
 		builder.environment().putAll(settings.variables());
 		this.verb = arguments.getFirst();
 		this.process = builder.start();
-		this.reader = CompletableFuture.runAsync(() -> readErrors(limits, storageErrors), Thread::startVirtualThread);
+		// one virtual thread for each core that waits on a pipe can stall all others
+		this.reader = CompletableFuture.runAsync(() -> readErrors(limits, storageErrors),
+				Thread.ofPlatform().daemon()::start);
 		this.process.onExit().orTimeout(limits.whole().toSeconds(), TimeUnit.SECONDS).whenComplete((ended, timeout) -> {
 			if (timeout != null) {
 				giveUp("'restic " + this.verb + "' has not ended within " + limits.whole().toMinutes()

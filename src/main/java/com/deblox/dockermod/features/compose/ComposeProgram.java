@@ -73,8 +73,9 @@ public final class ComposeProgram {
 	Output read(Workspace workspace, Command command, Caller caller) throws IOException, InterruptedException {
 		try (PermitPool.Permit _ = this.readers.acquire(caller, READING_TIME)) {
 			Process process = start(prepare(workspace, command), command.input(), READING_TIME);
+			// one virtual thread for each core that waits on a pipe can stall all others
 			CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()),
-					Thread::startVirtualThread);
+					Thread.ofPlatform().daemon()::start);
 			String text = text(process.getInputStream());
 			int status = process.waitFor();
 			String messages = errors.join().strip();
