@@ -160,6 +160,8 @@ class QuietNightLabTests extends AbstractRestoreLabTests {
 			Path hangs = Files.createFile(this.folder.resolve("hangs"));
 			Files.setPosixFilePermissions(Files.writeString(this.folder.resolve("restic"), """
 					#!/bin/sh
+					# A host that another class has lost gets its fence before any service stops.
+					case $* in *fence.txt*) PATH=${PATH#*:} exec restic "$@" ;; esac
 					while [ "$2" = backup ] && [ -e "$HOME/hangs" ]; do sleep 1; done
 					PATH=${PATH#*:} exec restic "$@"
 					"""), PosixFilePermissions.fromString("rwx------"));
@@ -207,7 +209,7 @@ class QuietNightLabTests extends AbstractRestoreLabTests {
 	}
 
 	private CompletableFuture<String> startNight(int status) {
-		return CompletableFuture.supplyAsync(() -> backups(status, "run"), Thread::startVirtualThread);
+		return CompletableFuture.supplyAsync(() -> backups(status, "run"), Thread.ofPlatform().daemon()::start);
 	}
 
 	private String backups(int status, String words) {
