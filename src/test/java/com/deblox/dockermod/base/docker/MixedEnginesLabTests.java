@@ -122,9 +122,14 @@ class MixedEnginesLabTests extends LabTests {
 			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " other");
 			OverlayLab.docker("rm " + OverlayLab.docker("create --network other -e constraint:node==node3 busybox"));
 			OverlayLab.docker("network rm other");
-			OverlayLab.docker("create --network net --ip 10.51.0.100 -e constraint:node==node3 busybox");
-			await(30).untilAsserted(() -> assertThat(OverlayLab.remains("node3")).contains("-s 10.51.0.100/32")
-				.doesNotContain("marker"));
+			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " --subnet 10.52.0.0/24 later");
+			OverlayLab.docker("create --network later -e constraint:node==node3 busybox");
+			OverlayLab.serve("fixed", "node3", "--network net --ip 10.51.0.100");
+			OverlayLab.serve("client", "node1", "--network net");
+			OverlayLab.awaitPage("node1", "client", "fixed", "fixed");
+			OverlayLab.awaitPage("node3", "fixed", "client", "client");
+			await(30).untilAsserted(
+					() -> assertThat(OverlayLab.remains("node3")).contains("-s 10.52.0.0/24").doesNotContain("marker"));
 		}
 		finally {
 			OverlayLab.clear();
