@@ -55,8 +55,8 @@ final class CopyReconciler {
 	private final Set<String> stopped = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The containers that should run but fail to start. If a prune removes one, it is
-	 * created again.
+	 * The containers that should run, but fail to start or wait for another one. If a
+	 * prune removes one, it is created again.
 	 */
 	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
 
@@ -95,10 +95,17 @@ final class CopyReconciler {
 	 */
 	CopyRecord takeOver(CopyRecord old, Rescheduler.Order order) {
 		String before = this.guarded.lease().openTerm();
-		CopyRecord copy = this.takeover.takeOver(old, order);
-		// use the term from before the start: if it has ended since, the guard may have
-		// killed the container
-		this.watched.put(copy.id(), copy.label().needsLease() ? Objects.requireNonNullElse(before, "") : "");
+		Takeover.Result result = this.takeover.takeOver(old, order);
+		CopyRecord copy = result.copy();
+		if (result.isStarted()) {
+			// use the term from before the start: if it has ended since, the guard may
+			// have
+			// killed the container
+			this.watched.put(copy.id(), copy.label().needsLease() ? Objects.requireNonNullElse(before, "") : "");
+		}
+		else {
+			this.waiting.add(copy.id());
+		}
 		this.pending.end(old.lineage());
 		return copy;
 	}
@@ -274,11 +281,18 @@ final class CopyReconciler {
 
 	private boolean start(CopyRecord own, Local container) {
 		this.waiting.add(container.id());
+		if (container.hasStatus("created") && this.copies.now() - own.born() < StartConditions.PATIENCE.toMillis()) {
+			String wait = this.takeover.conditions().findWait(own, container.details());
+			if (wait != null) {
+				this.pending.note(own, wait);
+				return false;
+			}
+		}
 		this.guarded.acquire(container.label(), false);
 		String term = container.label().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
 		this.local.client().start(container.id());
 		this.guarded.verify(container);
-		logger.info("{} should run, so this node has started it again", own.name());
+		logger.info("{} should run, so this node has started it", own.name());
 		forget(own);
 		this.watched.put(container.id(), term);
 		return true;

@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Creates and starts the next copy of a container on this host. Its record is written
- * last, so the old copy stays current if a step fails.
+ * last, so the old copy stays current if a step fails. The {@link CopyReconciler} starts
+ * a copy that waits for its {@link StartConditions}.
  *
  * @param claims tells the nodes the home of a project
  */
@@ -41,7 +42,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	 * Takes over a container. The caller holds its lock.
 	 * @param old its current copy
 	 */
-	CopyRecord takeOver(CopyRecord old, Rescheduler.Order order) {
+	Result takeOver(CopyRecord old, Rescheduler.Order order) {
 		check(old);
 		PortableSpec portable = PortableSpec.of(old);
 		CreateRecord record = portable.toRecord();
@@ -65,10 +66,15 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			label.write(spec);
 			id = builder.create(old.name(), record);
 		}
-		CopyRecord copy = this.local.record(run(old, id, record, label), label, CopyRecord.State.RUNNING);
+		LocalCopies.Local container = run(old, id, record, label, order.forced());
+		CopyRecord copy = this.local.record(container, label, CopyRecord.State.RUNNING);
 		settleProject(old);
-		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), reason);
-		return copy;
+		logger.info("{} of {} is on this host now, because {}", old.name(), old.node(), reason);
+		return new Result(copy, !container.hasStatus("created"));
+	}
+
+	StartConditions conditions() {
+		return new StartConditions(this.local, this.index);
 	}
 
 	/**
@@ -171,7 +177,8 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		}
 	}
 
-	private LocalCopies.Local run(CopyRecord old, String id, CreateRecord record, FailoverLabel label) {
+	private LocalCopies.Local run(CopyRecord old, String id, CreateRecord record, FailoverLabel label,
+			boolean isForced) {
 		EngineClient client = this.local.client();
 		try {
 			CopiedFiles files = InitialFiles.unpack(old.files());
@@ -181,7 +188,9 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			// claim the container again, because a term that began after the first claim
 			// does not cover it
 			this.guarded.acquire(label, false);
-			client.start(id);
+			if (isForced || conditions().findWait(old, client.inspect(id)) == null) {
+				client.start(id);
+			}
 			LocalCopies.Local container = new LocalCopies.Local(client.inspect(id), label);
 			this.guarded.verify(container);
 			return container;
@@ -225,6 +234,10 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		if (current != null && !old.summary().project().isEmpty()) {
 			this.claims.moved(old.summary().project(), current.host(), RequestContext.ofNode());
 		}
+	}
+
+	/** The new copy, and whether its container was started. */
+	record Result(CopyRecord copy, boolean isStarted) {
 	}
 
 }
