@@ -99,8 +99,7 @@ final class CopyReconciler {
 		CopyRecord copy = result.copy();
 		if (result.isStarted()) {
 			// use the term from before the start: if it has ended since, the guard may
-			// have
-			// killed the container
+			// have killed the container
 			this.watched.put(copy.id(), copy.label().needsLease() ? Objects.requireNonNullElse(before, "") : "");
 		}
 		else {
