@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.failover;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -299,16 +298,11 @@ class FailoverFilterTests {
 
 	/** Returns the record of a container that only another host has. */
 	private CopyRecord stranded(String policy, String node) {
-		CopyRecord old = CopyFixtures.next(this.host.run("web", policy), node);
-		this.host.copies.put(old);
-		this.host.look(old);
-		this.daemon.changes.clear();
-		return old;
+		return this.host.handOver(this.host.run("web", policy), node);
 	}
 
 	private int adopt(CopyRecord old) {
-		return this.host.send(FailoverFilter.request(FailoverFilter.ADOPT,
-				new Rescheduler.Order(old.lineage(), old.node(), "it was lost", false, false), Duration.ofMinutes(1)));
+		return this.host.adopt(old, false);
 	}
 
 	/** Returns the spec that an update sends. */

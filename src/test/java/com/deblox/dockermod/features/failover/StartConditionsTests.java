@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.failover;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -137,16 +136,11 @@ class StartConditionsTests {
 
 	/** Returns the record of a container that only a lost host has. */
 	private CopyRecord stranded(String service, String dependencies, String policy) {
-		CopyRecord old = CopyFixtures.next(run("shop", service, dependencies, policy), "lost");
-		this.host.copies.put(old);
-		this.host.look(old);
-		return old;
+		return this.host.handOver(run("shop", service, dependencies, policy), "lost");
 	}
 
 	private CopyRecord adopt(CopyRecord old, boolean isForced) {
-		Rescheduler.Order order = new Rescheduler.Order(old.lineage(), old.node(), "it was lost", isForced, false);
-		assertThat(this.host.send(FailoverFilter.request(FailoverFilter.ADOPT, order, Duration.ofMinutes(1))))
-			.isEqualTo(200);
+		assertThat(this.host.adopt(old, isForced)).isEqualTo(200);
 		return this.host.current(old);
 	}
 

@@ -146,6 +146,25 @@ final class TestHost {
 		return copyOf(name);
 	}
 
+	/**
+	 * Gives a container to another host, returns its record there, and forgets these
+	 * changes.
+	 */
+	CopyRecord handOver(CopyRecord own, String node) {
+		CopyRecord next = CopyFixtures.next(own, node);
+		this.copies.put(next);
+		look(next);
+		this.daemon.changes.clear();
+		return next;
+	}
+
+	/** Orders a takeover, and returns the status of the response. */
+	int adopt(CopyRecord old, boolean isForced) {
+		return send(FailoverFilter.request(FailoverFilter.ADOPT,
+				new Rescheduler.Order(old.lineage(), old.node(), "it was lost", isForced, false),
+				Duration.ofMinutes(1)));
+	}
+
 	/** Returns a spec as the node that received the request sends it. */
 	static ObjectNode spec(String policy) {
 		ObjectNode spec = RoutingCluster.spec("alpine");
