@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -125,7 +125,7 @@ public final class ShareCommand implements Callable<Integer> {
 		JsonNode share = this.parent.node().exchange("POST", SHARES, body);
 		this.parent.out().printNow(CliJson.text(share, "token"));
 		this.parent.err()
-			.printNow(ReleasedPhrases.TOKEN + "the project " + CliJson.text(share, "project") + " is valid until "
+			.printNow(MatchedPhrases.TOKEN + "the project " + CliJson.text(share, "project") + " is valid until "
 					+ CliJson.text(share, "expires")
 					+ ". Everybody who has it can read the project's logs. To revoke it: " + "dockermod share --revoke "
 					+ CliJson.text(share, "id"));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
@@ -92,7 +92,7 @@ public final class TokenCommand implements Runnable {
 		JsonNode token = this.parent.node().exchange("POST", DockerPath.of("cluster", "tokens"), body);
 		this.parent.out().printNow(token.path("token").asString(""));
 		this.parent.err()
-			.printNow(ReleasedPhrases.TOKEN + name + " is valid until " + token.path("expires").asString("")
+			.printNow(MatchedPhrases.TOKEN + name + " is valid until " + token.path("expires").asString("")
 					+ ", and cannot be shown again. To revoke it: dockermod token revoke "
 					+ token.path("id").asString(""));
 		return ExitStatus.SUCCESS;
@@ -226,7 +226,7 @@ public final class TokenCommand implements Runnable {
 		}
 		keep(old, token);
 		this.parent.err()
-			.printNow(ReleasedPhrases.TOKEN + CliJson.text(renewed, "name") + " is now valid until "
+			.printNow(MatchedPhrases.TOKEN + CliJson.text(renewed, "name") + " is now valid until "
 					+ CliJson.text(renewed, "expires") + ".");
 		return token;
 	}

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -63,7 +63,7 @@ public final class LoginRenewal {
 		}
 		catch (CommandException ex) {
 			String reason = CliJson.printable(ex.getMessage())
-				.replaceFirst(ReleasedPhrases.SIGN_IN_AGAIN + "$", ": run 'dockermod login'");
+				.replaceFirst(MatchedPhrases.SIGN_IN_AGAIN + "$", ": run 'dockermod login'");
 			if (isOver(login)) {
 				throw new CommandException(ex.status(),
 						"Your sign-in ended at " + end + ", and cannot be renewed. " + reason, ex);

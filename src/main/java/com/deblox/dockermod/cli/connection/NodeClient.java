@@ -30,8 +30,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCause;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.StreamOptions;
@@ -342,7 +342,7 @@ public final class NodeClient implements AutoCloseable {
 		}
 		if (ErrorCause.of(response)
 			.map(ErrorCause.ENDED_TOKEN::equals)
-			.orElseGet(() -> message.startsWith(ReleasedPhrases.TOKEN))) {
+			.orElseGet(() -> message.startsWith(MatchedPhrases.TOKEN))) {
 			// the message goes on with what other clients can do
 			return new CommandException(ExitStatus.FAILED,
 					message.split(": ", 2)[0] + ": ask an administrator for a new one");

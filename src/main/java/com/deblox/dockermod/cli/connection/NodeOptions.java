@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.docker.Dialer;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -281,7 +281,7 @@ public final class NodeOptions {
 			}
 			// with 2>&1, the file also has the sentences that 'token create' prints
 			return whole(lines.stream()
-				.filter((line) -> !line.startsWith(ReleasedPhrases.TOKEN) && !line.startsWith(ClusterNotice.START)
+				.filter((line) -> !line.startsWith(MatchedPhrases.TOKEN) && !line.startsWith(ClusterNotice.START)
 						&& !line.startsWith("Warning: "))
 				.findFirst()
 				.orElse(""));

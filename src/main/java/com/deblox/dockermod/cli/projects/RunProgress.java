@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cli.output.LinePrinter;
 
@@ -25,7 +25,7 @@ final class RunProgress {
 	private static final Pattern EVENT = Pattern.compile("Container (\\S+) +(\\S.*)");
 
 	private static final Set<String> PASSING = Set.of("Creating", "Created", "Starting", "Waiting", "Stopping",
-			"Removing", "Recreate", ReleasedPhrases.STOPPING_OLD);
+			"Removing", "Recreate", MatchedPhrases.STOPPING_OLD);
 
 	/** The cursor cannot return to a line that has left the screen. */
 	private static final int MOST_LINES = 20;
@@ -93,10 +93,10 @@ final class RunProgress {
 	 * more.
 	 */
 	private static String next(String before, String event) {
-		if (before.startsWith(ReleasedPhrases.HEALTHY)
-				&& List.of(ReleasedPhrases.STOPPING_OLD, ReleasedPhrases.STOPPED_OLD).contains(event)) {
-			return event.equals(ReleasedPhrases.STOPPED_OLD) ? ReleasedPhrases.HEALTHY
-					: ReleasedPhrases.HEALTHY + ", and stopping the old one";
+		if (before.startsWith(MatchedPhrases.HEALTHY)
+				&& List.of(MatchedPhrases.STOPPING_OLD, MatchedPhrases.STOPPED_OLD).contains(event)) {
+			return event.equals(MatchedPhrases.STOPPED_OLD) ? MatchedPhrases.HEALTHY
+					: MatchedPhrases.HEALTHY + ", and stopping the old one";
 		}
 		return event;
 	}

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.hazelcast.cluster.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 			.filter((member) -> Members.nameOf(member).value().equals(this.own.name())
 					&& !this.members.isRefused(member) && !recorded.contains(member.getUuid()))
 			.findFirst()
-			.map((member) -> new Conflict(ofName(addressOf(member)) + ReleasedPhrases.WAS_FIRST, NEW_NAME, ""))
+			.map((member) -> new Conflict(ofName(addressOf(member)) + MatchedPhrases.WAS_FIRST, NEW_NAME, ""))
 			.orElse(null);
 	}
 
@@ -89,9 +89,9 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 			fix = other.host().equals(this.own.address()) ? "run only one node for each Docker engine"
 					: "this host is a clone, so " + NEW_ENGINE + (hasName(other) ? ", and " + NEW_NAME : "");
 		}
-		return (member != null) ? new Conflict(what + ReleasedPhrases.WAS_FIRST, fix, other.host())
+		return (member != null) ? new Conflict(what + MatchedPhrases.WAS_FIRST, fix, other.host())
 				: new Conflict(
-						what + ReleasedPhrases.IS_LOST, fix + ". If this host takes the place of " + other.name()
+						what + MatchedPhrases.IS_LOST, fix + ". If this host takes the place of " + other.name()
 								+ ", run 'dockermod nodes unregister " + other.name() + "' on another host instead",
 						this.rival);
 	}

@@ -15,7 +15,7 @@ import com.deblox.dockermod.base.docker.LogReader;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +122,7 @@ public final class StartupCheck {
 			boolean showsLog = !failsCheck(failure.container()) && !failure.lastLines().isEmpty();
 			String early = new EarlyChecks(failure.container()).areOn() ? ". " + EarlyChecks.advice(List.of("it")) : "";
 			throw new DaemonError(CONFLICT, failure.reason() + early,
-					showsLog ? ReleasedPhrases.LAST_LINES + failure.lastLines() : "");
+					showsLog ? MatchedPhrases.LAST_LINES + failure.lastLines() : "");
 		}
 	}
 

@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.oidc;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.server.security.SignInException;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
@@ -42,7 +42,7 @@ final class PersonResolver {
 		if (!claims.isEmpty() && !userInfo.isEmpty()
 				&& !(claims.get(SUBJECT) instanceof String subject && subject.equals(userInfo.get(SUBJECT)))) {
 			throw SignInException.unproven(
-					"The provider's UserInfo is about another person than its token" + ReleasedPhrases.SIGN_IN_AGAIN);
+					"The provider's UserInfo is about another person than its token" + MatchedPhrases.SIGN_IN_AGAIN);
 		}
 		return this.mapper.of(claims, userInfo);
 	}

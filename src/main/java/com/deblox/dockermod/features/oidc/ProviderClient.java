@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import com.deblox.dockermod.server.security.SignInException;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
@@ -220,7 +220,7 @@ final class ProviderClient {
 							+ " to compare the settings " + OidcProperties.PREFIX + "* with those of the provider");
 		}
 		throw SignInException
-			.unproven("The provider refused the sign-in (" + reason + ")" + ReleasedPhrases.SIGN_IN_AGAIN);
+			.unproven("The provider refused the sign-in (" + reason + ")" + MatchedPhrases.SIGN_IN_AGAIN);
 	}
 
 	/** Everybody can cause a warning, so the log gets one a minute. */

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.core.tokens.SignInTokens;
 import com.deblox.dockermod.server.security.ProviderTokens;
 import com.deblox.dockermod.server.security.SignInException;
@@ -103,7 +103,7 @@ final class ProviderJwts implements ProviderTokens {
 		Jwt jwt = validate(token, this.settings.requiredClientId());
 		if (nonce != null && !nonce.equals(jwt.getClaimAsString("nonce"))) {
 			throw SignInException
-				.unproven("The provider's token belongs to another sign-in" + ReleasedPhrases.SIGN_IN_AGAIN);
+				.unproven("The provider's token belongs to another sign-in" + MatchedPhrases.SIGN_IN_AGAIN);
 		}
 		return jwt.getClaims();
 	}

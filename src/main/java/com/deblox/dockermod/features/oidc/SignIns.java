@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.core.tokens.SignInTokens;
@@ -155,7 +155,7 @@ public final class SignIns {
 			.findFirst()
 			.orElseThrow(SignIns::over);
 		if (code.isBlank()) {
-			throw SignInException.unproven("The provider sent no code" + ReleasedPhrases.SIGN_IN_AGAIN);
+			throw SignInException.unproven("The provider sent no code" + MatchedPhrases.SIGN_IN_AGAIN);
 		}
 		OIDCTokens granted = this.provider.redeem(code, uri(text(flow, REDIRECT)),
 				new CodeVerifier(text(flow, VERIFIER)));
@@ -205,7 +205,7 @@ public final class SignIns {
 		String name = text(renewal, "name");
 		if (this.tokens.isRevoked(name, Instant.parse(text(renewal, "issued")))) {
 			throw SignInException.forbidden(name,
-					"An administrator has revoked the sign-in of " + name + ReleasedPhrases.SIGN_IN_AGAIN);
+					"An administrator has revoked the sign-in of " + name + MatchedPhrases.SIGN_IN_AGAIN);
 		}
 	}
 
@@ -262,7 +262,7 @@ public final class SignIns {
 
 	private static SignInException over() {
 		return SignInException
-			.unproven("This sign-in is too old, or began somewhere else" + ReleasedPhrases.SIGN_IN_AGAIN);
+			.unproven("This sign-in is too old, or began somewhere else" + MatchedPhrases.SIGN_IN_AGAIN);
 	}
 
 	/**

@@ -24,9 +24,9 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.core.networks.ChosenAddresses;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -249,9 +249,9 @@ final class LastingAddresses {
 			return List.of();
 		}
 		return names.isEmpty() ? List.of()
-				: List.of(ReleasedPhrases.OF_CONTAINER + names.iterator().next()
+				: List.of(MatchedPhrases.OF_CONTAINER + names.iterator().next()
 						+ ((names.size() > 1) ? " and " + (names.size() - 1) + " more have" : " has")
-						+ ReleasedPhrases.NO_LASTING_ADDRESS + "when a short downtime suits you, run "
+						+ MatchedPhrases.NO_LASTING_ADDRESS + "when a short downtime suits you, run "
 						+ "'dockermod update --keep-image " + String.join(" ", names) + "'");
 	}
 

@@ -28,7 +28,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import org.slf4j.Logger;
@@ -214,7 +214,7 @@ final class NameMasks {
 		try {
 			for (String id : this.local.containers().keySet()) {
 				ContainerDetails container = inspect(client, id);
-				String subject = ReleasedPhrases.OF_CONTAINER + container.name();
+				String subject = MatchedPhrases.OF_CONTAINER + container.name();
 				boolean runs = container.isRunning();
 				if (runs && DnsSettings.hasNdots(container.hostConfig())) {
 					problems.add(subject + " has the DNS option ndots, which hides the names of its spread networks: "

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.linux.FirewallChain;
@@ -172,12 +172,12 @@ public final class OverlayCheck {
 			int colon = problem.lastIndexOf(": ");
 			String what = "On " + node + ", " + ((colon < 0) ? problem : problem.substring(0, colon));
 			String fix = (colon < 0) ? "look into its log: journalctl -u dockermod" : problem.substring(colon + 2);
-			if (problem.contains(ReleasedPhrases.NO_LASTING_ADDRESS)) {
+			if (problem.contains(MatchedPhrases.NO_LASTING_ADDRESS)) {
 				return new Finding(Finding.Severity.HINT, "overlay", node, what,
 						"Such a container can get another address at each start. It gets a lasting one when it is next replaced.",
 						fix);
 			}
-			return problem.startsWith(ReleasedPhrases.OF_CONTAINER) ? Finding.warning("overlay", node, what,
+			return problem.startsWith(MatchedPhrases.OF_CONTAINER) ? Finding.warning("overlay", node, what,
 					"This container can miss a service, or reach a wrong one.", fix)
 					: Finding.error("overlay", node, what, "Spread networks do not work there.", fix);
 		}).toList();

@@ -7,7 +7,7 @@ import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.Provenance;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.problems.Problem.Kind;
@@ -100,16 +100,16 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 		if (is("running") && this.exits.count() == 0) {
 			return (this.before != null) ? this.before.reason() : "";
 		}
-		return wasOutOfMemory() ? ReleasedPhrases.OUT_OF_MEMORY : exit(code());
+		return wasOutOfMemory() ? MatchedPhrases.OUT_OF_MEMORY : exit(code());
 	}
 
 	private static String exit(int code) {
-		return ReleasedPhrases.ENDED + code;
+		return MatchedPhrases.ENDED + code;
 	}
 
 	/** Whether a reason is this class's own words for an exit, and not the daemon's. */
 	static boolean isExit(String reason) {
-		return reason.equals(ReleasedPhrases.OUT_OF_MEMORY) || reason.matches(ReleasedPhrases.ENDED + "-?\\d+");
+		return reason.equals(MatchedPhrases.OUT_OF_MEMORY) || reason.matches(MatchedPhrases.ENDED + "-?\\d+");
 	}
 
 	private boolean wasOutOfMemory() {

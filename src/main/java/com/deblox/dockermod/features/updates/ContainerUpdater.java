@@ -14,9 +14,9 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCause;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.core.placement.CreateOrder;
@@ -180,8 +180,8 @@ public final class ContainerUpdater {
 		Optional<ErrorCause> cause = (error instanceof NodeResponse.Answered answer)
 				? ErrorCause.of(answer.toResponse()) : Optional.empty();
 		return cause.map(ErrorCause.FULL_DISK::equals)
-			.orElseGet(() -> FullDisk
-				.isCause(error.errorMessage().split(Pattern.quote(ReleasedPhrases.LAST_LINES), 2)[0]));
+			.orElseGet(
+					() -> FullDisk.isCause(error.errorMessage().split(Pattern.quote(MatchedPhrases.LAST_LINES), 2)[0]));
 	}
 
 	private NodeResponse nameFullDisk(NodeResponse response, NodeName node, RequestContext context) {

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.linux.FirewallKind;
 import com.deblox.dockermod.base.linux.FirewallRule;
@@ -96,7 +96,7 @@ final class Diagnosis {
 			// the message ends with its fix: after a colon, or after a full stop in older
 			// versions
 			String[] parts = node.conflict()
-				.split("(?<=" + ReleasedPhrases.WAS_FIRST + "|" + ReleasedPhrases.IS_LOST + ")[:.] ", 2);
+				.split("(?<=" + MatchedPhrases.WAS_FIRST + "|" + MatchedPhrases.IS_LOST + ")[:.] ", 2);
 			error("identity", node.node(), "At " + node.member() + ": " + parts[0],
 					"It answers nothing, and its containers are not in lists.",
 					"at " + hostOf(node) + ": " + parts[parts.length - 1]);

@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.BadCredentialsException;
@@ -100,7 +100,7 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 		boolean expired = this.signedTokens.isExpired(token);
 		if (expired || register == null || !register.admits(token)) {
 			String name = token.caller().name();
-			String reason = ReleasedPhrases.TOKEN + name + (expired ? " expired at " + token.expires() : " was revoked")
+			String reason = MatchedPhrases.TOKEN + name + (expired ? " expired at " + token.expires() : " was revoked")
 					+ ": ";
 			AuthenticationException refusal = token.isOfSignIn()
 					? SignInException.unproven(reason + "sign in again, as with 'dockermod login'")

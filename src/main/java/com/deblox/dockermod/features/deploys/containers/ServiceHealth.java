@@ -27,7 +27,7 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -189,7 +189,7 @@ public final class ServiceHealth {
 	}
 
 	private static String stateOf(ContainerDetails container) {
-		return container.hasHealth() ? ReleasedPhrases.HEALTHY : "Running";
+		return container.hasHealth() ? MatchedPhrases.HEALTHY : "Running";
 	}
 
 	/**

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Retirement;
@@ -163,9 +163,9 @@ final class OldReplicas {
 
 	private void stop(List<ContainerDetails> old, BiConsumer<List<ContainerDetails>, Runnable> withoutTraffic) {
 		List<ContainerDetails> running = old.stream().filter(ContainerDetails::isRunningOrRestarting).toList();
-		running.forEach((one) -> this.progress.print(one.name(), ReleasedPhrases.STOPPING_OLD));
+		running.forEach((one) -> this.progress.print(one.name(), MatchedPhrases.STOPPING_OLD));
 		withoutTraffic.accept(running, () -> Concurrently.forEach(old, this::stop));
-		running.forEach((one) -> this.progress.print(one.name(), ReleasedPhrases.STOPPED_OLD));
+		running.forEach((one) -> this.progress.print(one.name(), MatchedPhrases.STOPPED_OLD));
 	}
 
 }

@@ -11,7 +11,7 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ReleasedPhrases;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
@@ -30,7 +30,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 	/** Returns the failure for the client. */
 	DeployFailure rollBack(DeploySettlement settlement, RuntimeException cause) {
 		boolean hasBegun = !Objects.requireNonNull(this.deploy.journal()).replicas().isEmpty();
-		this.run.progress().print(hasBegun ? ReleasedPhrases.ROLLING_BACK : "");
+		this.run.progress().print(hasBegun ? MatchedPhrases.ROLLING_BACK : "");
 		DeploySettlement.Outcome outcome = settlement.settle(this.deploy, this.run.context(), this.run.progress());
 		advise(hasBegun);
 		Optional<String> fault = outcome.faults()
@@ -43,7 +43,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 					+ (outcome.isOver() ? "" : "The node keeps trying. ") + "'dockermod ps -a' shows the containers.",
 					List.of());
 		}
-		return new DeployFailure(cause.getMessage() + (!hasBegun ? "" : "\n" + ReleasedPhrases.ROLLED_BACK + (this.run
+		return new DeployFailure(cause.getMessage() + (!hasBegun ? "" : "\n" + MatchedPhrases.ROLLED_BACK + (this.run
 			.plan()
 			.goal()
 			.waiting()

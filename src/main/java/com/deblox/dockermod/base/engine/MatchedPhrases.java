@@ -1,11 +1,11 @@
 package com.deblox.dockermod.base.engine;
 
 /**
- * The phrases that are formats, because released nodes and commands send, store or look
- * for them. They must not change. Give any new distinction a field or an
+ * The phrases that are formats, because nodes, the command or the web UI look for them in
+ * messages. They must not change. Give any new distinction a field or an
  * {@link ErrorCause}.
  */
-public final class ReleasedPhrases {
+public final class MatchedPhrases {
 
 	/** Begins the refusal of an ended token, and the note that a token file can have. */
 	public static final String TOKEN = "This token of ";
@@ -25,7 +25,7 @@ public final class ReleasedPhrases {
 	/** Begins a problem of an overlay that concerns only one container. */
 	public static final String OF_CONTAINER = "the container ";
 
-	/** Makes such a problem a hint. Older nodes show it as a warning. */
+	/** Makes such a problem a hint. */
 	public static final String NO_LASTING_ADDRESS = " no lasting address in a spread network: ";
 
 	/** The reason of a problem, which quotes no daemon. */
@@ -47,7 +47,7 @@ public final class ReleasedPhrases {
 	/** Ends the error that the history stores of such a deploy. */
 	public static final String ROLLED_BACK = "The deploy is rolled back: all services are as they were";
 
-	private ReleasedPhrases() {
+	private MatchedPhrases() {
 	}
 
 }
