@@ -65,9 +65,6 @@ public interface ReleasedNodeContract {
 	default void releasedCallsOfOtherNodesReachTheirHandlers() throws IOException {
 		Engine host = node().getBean("hostEngine", Engine.class);
 		List<Sample> calls = new ArrayList<>(Released.samples("host-calls"));
-		// Only nodes before 922099c1 sent these probes, and such nodes cannot join.
-		calls.removeIf((call) -> List.of("/host/move/plan-restore", "/host/compose/mounts?project=any")
-			.contains(call.text("path")));
 		// A renewal would change the answers to the calls of the next release.
 		calls.sort(Comparator.comparing((call) -> call.text("path").equals("/host/lease/renew")));
 		for (Sample call : calls) {
