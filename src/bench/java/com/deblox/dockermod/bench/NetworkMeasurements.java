@@ -139,6 +139,7 @@ final class NetworkMeasurements {
 		double transfer() throws IOException {
 			Process receiver = new ProcessBuilder(this.server.command("iperf3", "--server", "--one-off"))
 				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+				.redirectError(ProcessBuilder.Redirect.INHERIT)
 				.start();
 			try {
 				Wait.until("iperf3 listens", () -> !this.server.run("ss", "-Hltn", "sport", ":5201").isBlank());

@@ -68,8 +68,11 @@ final class NodeOutages {
 	 * @param begin the command of {@code script/cluster} that begins it
 	 */
 	Result cause(String begin, String end) throws IOException {
-		Process lookups = new ProcessBuilder(this.asker.command("perl", "-e", ASKER, "2")).start();
+		Process lookups = new ProcessBuilder(this.asker.command("perl", "-e", ASKER, "2"))
+			.redirectError(ProcessBuilder.Redirect.INHERIT)
+			.start();
 		Process ping = new ProcessBuilder(this.asker.command("busybox", "ping", "-i", "0.02", this.other.address()))
+			.redirectError(ProcessBuilder.Redirect.INHERIT)
 			.start();
 		try {
 			CompletableFuture<Long> lost = CompletableFuture.supplyAsync(() -> countGaps(ping));

@@ -155,7 +155,9 @@ class GuardScriptTests {
 
 	private Process start() throws IOException {
 		long began = now();
-		Process guard = new ProcessBuilder(command(ONLY_VERSION_2)).start();
+		Process guard = new ProcessBuilder(command(ONLY_VERSION_2)).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+			.redirectError(ProcessBuilder.Redirect.DISCARD)
+			.start();
 		this.processes.add(guard);
 		await(() -> Long.parseLong(status()[0]) > began);
 		return guard;

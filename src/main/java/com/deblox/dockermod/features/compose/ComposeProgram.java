@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.compose;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.linux.ProgramPipes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 
@@ -165,12 +165,7 @@ public final class ComposeProgram {
 		process.onExit()
 			.orTimeout(limit.toSeconds(), TimeUnit.SECONDS)
 			.whenComplete((_, _) -> process.toHandle().destroyForcibly());
-		try (OutputStream in = process.getOutputStream()) {
-			in.write(input.getBytes(StandardCharsets.UTF_8));
-		}
-		catch (IOException ex) {
-			// the program has exited, and its output says why
-		}
+		ProgramPipes.feed(process, input);
 		return process;
 	}
 

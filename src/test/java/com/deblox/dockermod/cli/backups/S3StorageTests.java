@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,13 +51,11 @@ class S3StorageTests {
 	@Test
 	void wrongKeyBucketOrCertificateEndsACommandWhileTheNightWaits() throws IOException {
 		String address = serve("plain");
-		assertThat(new ProcessBuilder("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "key.pem",
-				"-out", "cert.pem", "-subj", "/CN=storage", "-addext", "subjectAltName=IP:127.0.0.1")
-			.directory(this.folder.toFile())
-			.start()
-			.onExit()
-			.join()
-			.exitValue()).isZero();
+		assertThat(ProgramRun
+			.of(new ProcessBuilder("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "key.pem",
+					"-out", "cert.pem", "-subj", "/CN=storage", "-addext", "subjectAltName=IP:127.0.0.1")
+				.directory(this.folder.toFile()), "", Duration.ofMinutes(1))
+			.succeeded()).isTrue();
 		String withTls = serve("tls", "--cert", "cert.pem", "--key", "key.pem");
 		this.cluster.projects.put("shop", "orders");
 		CommandResult setup = start("setup", address + "bucket", "secret", "backups setup s3:" + address + "bucket")

@@ -48,7 +48,9 @@ record ChildJvm(List<String> output) {
 					List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 							"-XX:TieredStopAtLevel=1", "-cp", classPath(main, folder), main.getName()));
 			command.addAll(Arrays.asList(arguments));
-			Process process = new ProcessBuilder(command).redirectOutput(file.toFile()).start();
+			Process process = new ProcessBuilder(command).redirectOutput(file.toFile())
+				.redirectError(ProcessBuilder.Redirect.DISCARD)
+				.start();
 			try {
 				if (last != null) {
 					await().atMost(SECONDS, TimeUnit.SECONDS)

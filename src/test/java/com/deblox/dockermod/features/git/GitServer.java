@@ -165,7 +165,7 @@ public final class GitServer implements AutoCloseable {
 						exchange.getRequestMethod(), "PATH_INFO", exchange.getRequestURI().getPath(), "QUERY_STRING",
 						Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""), "CONTENT_TYPE",
 						"application/x-git-upload-pack-request"));
-			Process process = backend.start();
+			Process process = backend.redirectError(ProcessBuilder.Redirect.DISCARD).start();
 			try (OutputStream in = process.getOutputStream()) {
 				exchange.getRequestBody().transferTo(in);
 			}

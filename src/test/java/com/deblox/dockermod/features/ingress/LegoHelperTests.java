@@ -2,13 +2,14 @@ package com.deblox.dockermod.features.ingress;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.linux.ProgramRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,8 +32,7 @@ class LegoHelperTests {
 			.script(order, "", order.variables())
 			.replace("/lego", "sh fake")
 			.replace("/tmp", folder.toString());
-		assertThat(new String(new ProcessBuilder("sh", "-c", script).start().getInputStream().readAllBytes(),
-				StandardCharsets.UTF_8))
+		assertThat(ProgramRun.of(new ProcessBuilder("sh", "-c", script), "", Duration.ofMinutes(1)).text())
 			.isEqualTo("1\nrefused it's $x\n");
 	}
 

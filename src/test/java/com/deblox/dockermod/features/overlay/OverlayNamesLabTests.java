@@ -184,7 +184,9 @@ class OverlayNamesLabTests extends LabTests {
 		assertThat(Files.readSymbolicLink(Path.of("/proc", pid, "ns/mnt")))
 			.isNotEqualTo(Files.readSymbolicLink(Path.of("/proc/self/ns/mnt")));
 		Path file = Files.writeString(folder.resolve("resolv.conf"), "nameserver 127.0.0.1\n");
-		Process server = new ProcessBuilder("nsenter", "--net", "-t", pid, "perl", "-MSocket", "-e", RESOLVER).start();
+		Process server = new ProcessBuilder("nsenter", "--net", "-t", pid, "perl", "-MSocket", "-e", RESOLVER)
+			.redirectError(ProcessBuilder.Redirect.DISCARD)
+			.start();
 		try {
 			Lab.execute(List.of("nsenter", "--mount", "-t", pid, "mount", "--bind", file.toString(), RESOLV_CONF));
 			try {
