@@ -2,13 +2,8 @@ package com.deblox.dockermod.base.settings;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -29,9 +24,9 @@ public final class JsonFile {
 
 	private static final int LIMIT = 1024 * 1024;
 
-	/** The start of a file in UTF-32 is also valid UTF-16, so the order matters. */
-	private static final List<Charset> WIDE = List.of(StandardCharsets.UTF_32LE, StandardCharsets.UTF_32BE,
-			StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
+	/** The parser reports a trailing comma or a missing one only at the next token. */
+	private static final String ADVICE = ": check that place and the line before it. JSON needs UTF-8 and straight double quotes, "
+			+ "and allows no comments and no trailing commas";
 
 	/** Keeps numbers as they are. */
 	private static final ObjectReader JSON = JsonMapper.shared()
@@ -39,13 +34,13 @@ public final class JsonFile {
 		.with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 		.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-	private final String text;
+	private final byte[] content;
 
 	private final ObjectNode object;
 
 	private JsonFile(Path file, ObjectReader reader) throws IOException {
-		this.text = decode(content(file));
-		this.object = parse(this.text, reader);
+		this.content = content(file);
+		this.object = parse(this.content, reader);
 	}
 
 	/**
@@ -71,15 +66,15 @@ public final class JsonFile {
 
 	/** Returns the line of a value, for an error about it. */
 	public int lineOf(JsonPointer value) {
-		long offset = 0;
-		try (JsonParser parser = JSON.createParser(this.text.toCharArray())) {
+		int line = 1;
+		try (JsonParser parser = JSON.createParser(this.content)) {
 			for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
 				if (!token.isStructEnd() && parser.streamReadContext().pathAsPointer().equals(value)) {
-					offset = parser.currentTokenLocation().getCharOffset();
+					line = parser.currentTokenLocation().getLineNr();
 				}
 			}
 		}
-		return JsonMistakes.lineAt(this.text, (int) offset);
+		return line;
 	}
 
 	private static byte[] content(Path file) throws IOException {
@@ -92,30 +87,8 @@ public final class JsonFile {
 		}
 	}
 
-	private static String decode(byte[] content) throws MalformedException {
-		Charset charset = WIDE.stream()
-			.filter((wide) -> new String(content, 0, Math.min(content.length, 8), wide).matches("(?s)[\\ufeff\\t-~].*"))
-			.findFirst()
-			.orElse(StandardCharsets.UTF_8);
-		CharBuffer decoded = CharBuffer.allocate(content.length);
-		boolean isWrong = charset.newDecoder().decode(ByteBuffer.wrap(content), decoded, true).isError();
-		String text = decoded.flip().toString();
-		if (isWrong) {
-			throw notJson("line " + JsonMistakes.lineAt(text, text.length())
-					+ " has a character in another encoding: save the file as UTF-8");
-		}
-		return text.startsWith("\ufeff") ? text.substring(1) : text;
-	}
-
-	private static ObjectNode parse(String text, ObjectReader reader) throws MalformedException {
-		try (JsonParser parser = reader.createParser(text.toCharArray())) {
-			return parse(text, reader, parser);
-		}
-	}
-
-	/** The exceptions of the parser quote the file, so none of them becomes a cause. */
-	private static ObjectNode parse(String text, ObjectReader reader, JsonParser parser) throws MalformedException {
-		try {
+	private static ObjectNode parse(byte[] content, ObjectReader reader) throws MalformedException {
+		try (JsonParser parser = reader.createParser(content)) {
 			if (!(reader.readTree(parser) instanceof ObjectNode object)) {
 				throw new MalformedException("is not a JSON object: put its fields between { and }");
 			}
@@ -127,10 +100,9 @@ public final class JsonFile {
 		}
 		catch (JacksonException ex) {
 			if (ex.getCause() instanceof NumberFormatException) {
-				throw new MalformedException("holds a number that is too large or too small, in line "
-						+ parser.currentTokenLocation().getLineNr() + ": correct it");
+				throw new MalformedException("holds a number that is too large or too small: correct it");
 			}
-			throw notJson(JsonMistakes.explain(text, ex, parser.currentLocation()));
+			throw notJson(ParserError.describe(ex) + ADVICE);
 		}
 	}
 

@@ -15,7 +15,6 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.FileSystemResource;
-import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
@@ -80,11 +79,8 @@ final class SettingsFileFailureAnalyzer implements FailureAnalyzer {
 	}
 
 	private static String describe(String file, MarkedYAMLException mistake) {
-		Mark mark = mistake.getProblemMark();
-		String place = (mark != null) ? "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1)
-				: "its end";
-		return file + " is not YAML at " + place + ", " + mistake.getProblem()
-				+ ": use keys that are there once, and are indented alike";
+		return file + " is not YAML, " + ParserError.describe(mistake)
+				+ ": use each key once, indent alike, and quote values with special characters";
 	}
 
 	/** Returns the mistake in a file, or null if it is YAML, or cannot be read. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
@@ -332,7 +333,7 @@ public record DockerFolder(Path path) {
 			throw new IOException(file.getFileName() + " is not a JSON object");
 		}
 		catch (JacksonException ex) {
-			throw new IOException(file.getFileName() + " is not JSON", ex);
+			throw new IOException(file.getFileName() + " is not JSON: " + ParserError.describe(ex));
 		}
 	}
 

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.base.docker.HostAddress;
+import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import org.yaml.snakeyaml.error.YAMLException;
 
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.PropertySource;
@@ -80,8 +82,10 @@ public record ClusterSettings(String cluster, String address, String selector, i
 					Boolean.TRUE.equals(yaml.getProperty("dockermod.tls.only")));
 		}
 		catch (IOException | RuntimeException ex) {
-			throw new CommandException(ExitStatus.FAILED, file + " is not as 'dockermod cluster' wrote it ("
-					+ ex.getMessage() + "): 'dockermod cluster leave' deletes it", ex);
+			throw new CommandException(ExitStatus.FAILED,
+					file + " is not as 'dockermod cluster' wrote it ("
+							+ ((ex instanceof YAMLException mistake) ? ParserError.describe(mistake) : ex.getMessage())
+							+ "): 'dockermod cluster leave' deletes it");
 		}
 	}
 

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.linux.ProgramRun;
+import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -122,8 +123,11 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 			}
 			reason = run.timedOut() ? "It did not end within a minute" : run.errors().strip().replace("\r", "");
 		}
-		catch (IOException | JacksonException ex) {
+		catch (IOException ex) {
 			reason = String.valueOf(ex.getMessage());
+		}
+		catch (JacksonException ex) {
+			reason = "Its output is not JSON: " + ParserError.describe(ex);
 		}
 		throw !isInstalled() ? notInstalled()
 				: new CommandException(ExitStatus.FAILED, "'docker compose config' fails for this project:\n"

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFilters;
+import com.deblox.dockermod.base.settings.ParserError;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
@@ -232,7 +233,7 @@ final class UserEngine implements Engine {
 		}
 		catch (JacksonException ex) {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
-					"The body is not JSON, or has a field twice: " + ex.getOriginalMessage(), ex);
+					"The body is not JSON, or has a field twice: " + ParserError.describe(ex));
 		}
 	}
 

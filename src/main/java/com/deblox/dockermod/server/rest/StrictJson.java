@@ -1,5 +1,6 @@
 package com.deblox.dockermod.server.rest;
 
+import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.ErrorReportConfiguration;
 import tools.jackson.core.JacksonException;
@@ -83,14 +84,8 @@ public final class StrictJson {
 			return "The body is not JSON: Invalid UTF-8" + position(ex)
 					+ "; send it in UTF-8, not in Latin-1 or a code page of Windows";
 		}
-		int detail = message.indexOf(": ");
-		String what = (detail > 0) ? message.substring(0, detail) : message;
-		return "The body is not JSON: " + shorten(what) + position(ex)
+		return "The body is not JSON: " + ParserError.describe(ex)
 				+ "; names and strings need double quotes, as in {\"image\": \"ubuntu\"}";
-	}
-
-	private static String shorten(String message) {
-		return (message.length() > 100) ? message.substring(0, 100) + "…" : message;
 	}
 
 	private static String position(JacksonException ex) {

@@ -113,8 +113,8 @@ class LegacyCommandLineTests {
 					{"taskTimeout": 2.5} | taskTimeout of CONF is 2.5: use a whole number from 1 to 2147483647
 					{"trackingServiceInterval": 0} | trackingServiceInterval of CONF is 0: use a whole number from 1 to 2147483647
 					[] | -conf is CONF, which is not a JSON object: put its fields between { and }
-					{"main" | -conf is CONF, which is not JSON: it ends too early, in line 1: add the missing value or closing bracket
-					{"main": 1, "main": 2} | -conf is CONF, which is not JSON: line 1 repeats a field of its object: remove one of the two
+					{"main" | -conf is CONF, which is not JSON: Unexpected end-of-input at line 2 column 1: check that place and the line before it. JSON needs UTF-8 and straight double quotes, and allows no comments and no trailing commas
+					{"main": 1, "main": 2} | -conf is CONF, which is not JSON: Duplicate Object property at line 1 column 19: check that place and the line before it. JSON needs UTF-8 and straight double quotes, and allows no comments and no trailing commas
 					""")
 	void aWrongFileIsOneSentence(String content, String sentence) throws IOException {
 		Path conf = write(content);

@@ -93,7 +93,7 @@ class WrongSettingsTests {
 			textBlock = """
 					hazelcast:\\n  network:\\n    port:\\n      prt: 1 | FILE is wrong at hazelcast/network/port: extraneous key [prt] is not permitted
 					hazelcast:\\n  network:\\n    port:\\n      port: many | FILE is wrong at hazelcast/network/port/port: expected type: Integer, found: String
-					hazelcast:\\n  network: [ | FILE is not YAML at line 3, column 1, expected the node content, but found '<stream end>': use keys that are there once, and are indented alike
+					hazelcast:\\n  network: [ | FILE is not YAML, expected the node content at line 3 column 1: use each key once, indent alike, and quote values with special characters
 					""")
 	void startWhenHazelcastsFileIsWrongNamesThePlace(String content, String sentence, CapturedOutput output)
 			throws IOException {
@@ -105,8 +105,9 @@ class WrongSettingsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					dockermod:\\n task-timeout: 1s\\n  socket: x | A file of settings is not YAML at line 3, column 9, mapping values are not allowed here: use keys that are there once, and are indented alike
-					dockermod:\\n  socket: x\\n  socket: y | A file of settings is not YAML at line 3, column 3, found duplicate key socket: use keys that are there once, and are indented alike
+					dockermod:\\n task-timeout: 1s\\n  socket: x | A file of settings is not YAML, mapping values are not allowed here at line 3 column 9: use each key once, indent alike, and quote values with special characters
+					dockermod:\\n  socket: x\\n  socket: y | A file of settings is not YAML, found duplicate key socket at line 3 column 3: use each key once, indent alike, and quote values with special characters
+					dockermod:\\n  security:\\n    token: *hunter2 | A file of settings is not YAML, found undefined alias at line 3 column 12: use each key once, indent alike, and quote values with special characters
 					dockermod:\\n  security:\\n    tokens: x | dockermod.security.tokens is not a setting (FILE - 3:13): did you mean dockermod.security.token?
 					""")
 	void startWhenAFileOfSettingsIsWrongNamesTheLine(String content, String sentence, CapturedOutput output)

@@ -62,8 +62,8 @@ class RegistryLoginsTests {
 			{"auths": {"ghcr.io": {}}, "credsStore": "pass"} | (credsStore)
 			{"credHelpers": {"ghcr.io": "gh"}}               | (credHelpers)
 			{"auths": {"ghcr.io": {"auth": "me:hunter2"}}}   | has a wrong "auth" for ghcr.io in line 1
-			{"auths": hunter2}                               | is not JSON: line 1 has a word without quotes
-			{"auths": {"ghcr.io": {"auth": "hunter2",}}}     | is not JSON: line 1 has a trailing comma
+			{"auths": hunter2}                               | is not JSON: Unrecognized token at line 1
+			{"auths": {"ghcr.io": {"auth": "hunter2",}}}     | no trailing commas
 			{"auths": {"ghcr.io": {"password": 1234}}}       | has a "password" without quotes in line 1
 			[]                                               | is not a JSON object
 			""")

@@ -91,7 +91,7 @@ class TemplatesTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-			{"Image": ubuntu}           | is not JSON: line 1 has a word without quotes
+			{"Image": ubuntu}           | is not JSON: Unrecognized token at line 1
 			[]                          | is not a JSON object
 			^^                          | is not a JSON object
 			{"Image":"a","Image":"b"}   | is not JSON

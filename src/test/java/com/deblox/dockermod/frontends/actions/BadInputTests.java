@@ -27,14 +27,14 @@ class BadInputTests {
 					"text"|The body is the text "text"
 					null|The body is null
 					7|The body is 7
-					hello|not JSON: Unrecognized token 'hello' at line 1 column
-					<html>|not JSON: Unexpected character ('<' (code 60)) at line 1 column 1
-					{"action": "create-container", "image": ubuntu}|Unrecognized token 'ubuntu' at line 1 column 41; names and strings need double quotes
+					hello|not JSON: Unrecognized token at line 1 column
+					<html>|not JSON: Unexpected character at line 1 column 1
+					{"action": "create-container", "image": ubuntu}|Unrecognized token at line 1 column 41; names and strings need double quotes
 					{'action': 'list-nodes'}|need double quotes
 					{"action": "list-nodes"|it ends too early
 					{"action": "list-nodes",}|not JSON
 					{"action": "list-nodes"} {}|something follows the object
-					{"action": "list-nodes"} x|Unrecognized token 'x'
+					{"action": "list-nodes"} x|Unrecognized token at line 1
 					{"action": "list-nodes", "action": "list-nodes"}|The field "action" is there twice
 					{"action": "create-raw-container", "body": {"Image": "a", "Image": "b"}}|The field "Image" is there twice
 					{"action": "create-raw-container", "body": {"Image": "a", "x": 1e99999999999}}|a number that is too large
