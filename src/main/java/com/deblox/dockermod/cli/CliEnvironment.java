@@ -34,7 +34,7 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 	public static final String SOCKET = "/run/dockermod/docker.sock";
 
 	public static CliEnvironment ofProcess() {
-		return new CliEnvironment(ProcessText.variables(), System.in, new FileOutputStream(FileDescriptor.out),
+		return new CliEnvironment(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out),
 				new FileOutputStream(FileDescriptor.err), isTerminal(), Path.of(SOCKET), Clock.systemUTC());
 	}
 
@@ -64,7 +64,11 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 	/** The value of a variable. An empty value counts as none. */
 	public @Nullable String variable(String name) {
 		String value = this.env.get(name);
-		return (value != null && !value.isEmpty()) ? value : null;
+		if (value == null || value.isEmpty()) {
+			return null;
+		}
+		ProcessText.checkVariable(name, value);
+		return value;
 	}
 
 	/** Reads a path of this machine. */
@@ -80,7 +84,7 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 
 	/** Finds a program in {@code PATH}. */
 	public @Nullable Path program(String name) {
-		String path = variable(this.env.containsKey("Path") && IS_WINDOWS ? "Path" : "PATH");
+		String path = this.env.get(this.env.containsKey("Path") && IS_WINDOWS ? "Path" : "PATH");
 		for (String folder : (path != null) ? path.split(File.pathSeparator, -1) : new String[0]) {
 			Path program = IS_WINDOWS ? Path.of(folder.replace("\"", ""), name + ".exe") : Path.of(folder, name);
 			if (!folder.isEmpty() && Files.isExecutable(program)) {

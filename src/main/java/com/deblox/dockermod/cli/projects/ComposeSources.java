@@ -19,9 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -93,6 +94,7 @@ final class ComposeSources {
 		}
 		Map<String, String> values = new TreeMap<>(this.project.compose().environment().env());
 		values.keySet().retainAll(names);
+		values.forEach(ProcessText::checkVariable);
 		return values;
 	}
 
@@ -241,8 +243,8 @@ final class ComposeSources {
 			return documents;
 		}
 		catch (YAMLException ex) {
-			throw new CommandException(ExitStatus.FAILED, file + " is not standard YAML: correct this place\n"
-					+ CliJson.printable(String.valueOf(ex.getMessage())), ex);
+			throw new CommandException(ExitStatus.FAILED,
+					file + " is not standard YAML, " + ParserError.describe(ex) + ": correct this place");
 		}
 	}
 

@@ -3,7 +3,6 @@ package com.deblox.dockermod.cli.projects;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.bytes.SavedText;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -117,8 +117,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 			if (bytes.length == MOST_BYTES) {
 				throw new IOException("It is too large");
 			}
-			String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-			return text.startsWith("\uFEFF") ? text.substring(1) : text;
+			return SavedText.decode(bytes);
 		}
 		catch (CharacterCodingException ex) {
 			throw new CommandException(ExitStatus.USAGE, file + " is no text in UTF-8: save it with this encoding", ex);

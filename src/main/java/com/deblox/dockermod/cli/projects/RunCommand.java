@@ -183,6 +183,7 @@ public final class RunCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE,
 					"Your shell has no variable " + variable + ": export it, or write --env " + variable + "=VALUE");
 		}
+		ProcessText.checkVariable(variable, value);
 		return variable + "=" + value;
 	}
 

@@ -2,16 +2,15 @@ package com.deblox.dockermod.server.security;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import com.deblox.dockermod.base.bytes.SavedText;
 
 /**
  * Reads tokens as people save and paste them: in UTF-8 or UTF-16, with a byte-order mark,
@@ -54,30 +53,15 @@ public final class TokenText {
 			throw new IOException("which is larger than 1 MB");
 		}
 		try {
-			String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString().replace("\ufeff", "");
+			String text = SavedText.decode(bytes).replace("\ufeff", "");
 			if (text.isBlank()) {
 				throw new IOException("which is empty");
-			}
-			if (text.indexOf(0) >= 0) {
-				throw new CharacterCodingException();
 			}
 			return text;
 		}
 		catch (CharacterCodingException ex) {
 			throw new IOException("which is not UTF-8 text", ex);
 		}
-	}
-
-	/** Windows PowerShell writes UTF-16, where each second byte of a token is 0. */
-	private static Charset charset(byte[] bytes) {
-		if (bytes.length < 2) {
-			return StandardCharsets.UTF_8;
-		}
-		if (bytes[1] == 0 || (bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe)) {
-			return StandardCharsets.UTF_16LE;
-		}
-		boolean bigEndian = bytes[0] == 0 || (bytes[0] == (byte) 0xfe && bytes[1] == (byte) 0xff);
-		return bigEndian ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
 	}
 
 	/**

@@ -46,8 +46,7 @@ class TokenFilesTests {
 		for (String form : List.of("%s", "\ufeff%s\r\n", "\ufeff# alice\r\n\r\n \"%s\" \r\n", "'%s'\r", "Bearer %s\n",
 				"\"Authorization: Bearer %s\"", "export DOCKERMOD_TOKEN='%s'", "\u00a0\u201c%s\u201d\u200b",
 				"This token of alice is valid\n%s\n")) {
-			boolean readable = charset.equals("UTF-8") || form.charAt(0) != '\u00a0';
-			byte[] content = ((readable ? "" : "\ufeff") + form.replace("%s", TOKEN))
+			byte[] content = ((charset.equals("UTF-8") ? "" : "\ufeff") + form.replace("%s", TOKEN))
 				.getBytes(Charset.forName(charset));
 			assertThat(run(content).err()).as(form).isEmpty();
 			assertThat(this.node.headers.getLast()).as(form).containsEntry("Authorization", List.of("Bearer " + TOKEN));
@@ -59,7 +58,7 @@ class TokenFilesTests {
 		Map<String, String> causes = Map.of(TOKEN.substring(0, 50) + "\n" + TOKEN.substring(50), "is cut off, wrapped",
 				"token: " + TOKEN, "other text before its token", "\ufeff\r\n", "which is empty", "# only this",
 				"which contains no token", "ab\u001bc", "a control character", "x".repeat(2_000_000),
-				"larger than 1 MB");
+				"larger than 1 MB", "a\0b\0", "which is not UTF-8 text");
 		for (Map.Entry<String, String> each : causes.entrySet()) {
 			CommandResult result = run(each.getKey().getBytes(StandardCharsets.UTF_8));
 			assertThat(result.status()).isEqualTo(2);

@@ -48,7 +48,7 @@ final class CommandPage {
 			On a host of the cluster, the command uses the node's unix socket, which needs no token. From another machine, use [a context](laptop.md), name any node and a token, or
 			[sign in](#login). Use [`https://host:2376`](security.md#tls-at-port-2376) there, because `http://` sends the token in plain text.
 
-			The token is never an argument, because `ps` would show it. A token file can be UTF-8 or UTF-16. Quotes around the token do no harm, and neither does
+			The token is never an argument, because `ps` would show it. A token file can be UTF-8, or UTF-16 with a byte order mark, as PowerShell saves it. Quotes around the token do no harm, and neither does
 			`Bearer` or `Authorization: Bearer` before it. Every command has these options:
 			""";
 

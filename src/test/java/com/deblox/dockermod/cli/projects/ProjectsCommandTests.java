@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,6 +87,8 @@ class ProjectsCommandTests {
 		Path file = Files.writeString(this.folder.resolve("compose.yaml"), "new");
 		assertThat(run("apply shop " + file).err()).startsWith("A project shop runs already");
 		Files.write(file, new byte[] { (byte) 0xfc });
+		assertThat(run("apply shop " + file).err()).contains("is no text in UTF-8");
+		Files.writeString(file, "new", StandardCharsets.UTF_16LE);
 		assertThat(run("apply shop " + file).err()).contains("is no text in UTF-8");
 		assertThat(this.drafts).isEmpty();
 	}
