@@ -5,11 +5,12 @@ const TEXT = 'name: "shop" # grüße\r\nservices: {}\r\n';
 
 const file = (bytes: Buffer) => Object.assign(new Blob([new Uint8Array(bytes)]), { name: 'a.yml' });
 
-test('a file opens however an editor has saved it', async () => {
+test('a file in UTF-8 opens, and any other names its encoding as the cause', async () => {
   for (const text of [TEXT, `\ufeff${TEXT}`]) {
-    for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
-      expect(await textOf(file(bytes))).toBe(TEXT);
-    }
+    expect(await textOf(file(Buffer.from(text)))).toBe(TEXT);
+  }
+  for (const text of ['services: {}', `\ufeff${TEXT}`]) {
+    await expect(textOf(file(Buffer.from(text, 'utf16le')))).rejects.toThrow('save it as UTF-8');
   }
   await expect(textOf(file(Buffer.from(TEXT, 'latin1')))).rejects.toThrow('save it as UTF-8');
   await expect(textOf(file(Buffer.alloc(300_000)))).rejects.toThrow('120 kB');

@@ -18,9 +18,8 @@ test('an image frees its own layers on each node, and only with its last name', 
 
 test.each([
   [[0xef, 0xbb, 0xbf, 0xc3, 0xa9], false, 'é'],
-  [[0xff, 0xfe, 0xe9, 0], false, 'é'],
-  [[0xfe, 0xff, 0, 0xe9], false, 'é'],
-  [[0xe9], false, 'é'],
+  [[0xff, 0xfe, 0xe9, 0], false, undefined],
+  [[0x61, 0xe9, 0x62], false, 'a\ufffdb'],
   [[0xc3, 0xa9, 0xc3], true, 'é'],
   [[0x7f, 0x45, 0, 0], false, undefined],
 ])('a file shows as the text that somebody saved: %j', (bytes, isCut, text) => {

@@ -5,6 +5,7 @@ import { pullQuery } from '../src/objects/pull';
 import { inWords } from '../src/people/audit';
 import { forecast, type Limit, replicasOf } from '../src/people/limits';
 import { needsOfProject } from '../src/people/project-needs';
+import { readYaml } from '../src/people/yaml';
 
 const M = 1024 ** 2;
 
@@ -20,6 +21,15 @@ test('a container without a limit counts with the default, and one that is repla
 
 test('an owner above a limit may do what needs no more of it', () => {
   expect(forecast([limit('memory', M, 2 * M)], { containers: [replicasOf({ Memory: M }, false)], networks: [], volumes: [] }, [])[0]?.isOver).toBe(false);
+});
+
+test('a compose file is read with its escapes, block scalars, tags and merges', () => {
+  const text = '\ufeffa: &a {b: "\\x31g", c: 1}\r\nd:\r\n  <<: [*a, {e}]\r\n  c: >-\r\n    2\r\n  f: !override [true]\r\n  g:\r\n';
+  expect(readYaml(text, (scalar) => scalar)).toEqual({ a: { b: '1g', c: '1' }, d: { b: '1g', c: '2', e: '', f: ['true'], g: '' } });
+});
+
+test.each(['', 'a: *hunter2', 'a: "hunter2', 'a: hunter2: b'])('a wrong compose file gives nothing, and no error that quotes it: %s', (text) => {
+  expect(readYaml(text, (scalar) => scalar)).toBeUndefined();
 });
 
 test('a project counts its anchors, variables, overrides, init services and mounted files', () => {

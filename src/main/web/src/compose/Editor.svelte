@@ -71,7 +71,7 @@
       try {
         // compose reads a YAML or env file itself, and can mount any other one
         const content = await textOf(file).catch((failure: unknown) => (/\.(ya?ml|env)$/.test(file.name) ? Promise.reject(failure) : undefined));
-        if (content === undefined || content.includes('\0')) {
+        if (content === undefined) {
           await project.upload(file, file.name);
         } else {
           await add(placeOf(file.name, content, project.files));

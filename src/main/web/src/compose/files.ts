@@ -11,17 +11,21 @@ const MOST_BYTES = 120_000;
 
 const STANDARD_NAME = /^(docker-)?compose\.ya?ml$/;
 
-/** Reads a file as editors save it: UTF-8 or UTF-16, with or without a byte order mark. */
+/** Reads a file in UTF-8, with or without a byte order mark. */
 export async function textOf(file: Blob & { name: string }): Promise<string> {
   if (file.size > 2 * MOST_BYTES) {
     throw new Error(`${file.name} is larger than 120 kB: put it into a volume or an image.`);
   }
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = bytes[0] === 0xfe || bytes[0] === 0 ? 'utf-16be' : bytes[0] === 0xff || bytes[1] === 0 ? 'utf-16le' : 'utf-8';
+  const refusal = new Error(`${file.name} is no text in UTF-8: save it as UTF-8.`);
+  // UTF-16 without a mark can be valid UTF-8, full of NUL
+  if (bytes.includes(0)) {
+    throw refusal;
+  }
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    throw new Error(`${file.name} is no text in UTF-8 or UTF-16: save it as UTF-8.`);
+    throw refusal;
   }
 }
 

@@ -169,7 +169,7 @@
   {:else if opened.type === 'other'}
     <p>This is a device, a pipe or a socket, so it has no content.</p>
   {:else if opened.text === undefined}
-    <p>This file of {bytes(size)} is no text. Download it to open it.</p>
+    <p>This file of {bytes(size)} is no text in UTF-8. Download it to open it, or save it as UTF-8.</p>
   {:else}
     {#if size > LONGEST_TEXT}<Warning text="These are the first {bytes(LONGEST_TEXT)} of {bytes(size)}. Download the file for the rest." />{/if}
     <TextEditor {source} file={opened} onsaved={() => readings++} />

@@ -55,7 +55,7 @@ test('a pasted command becomes a file, an error has its line, and Deploy is on a
 test('a person deploys a project, breaks it through another node, rolls back, and removes it', async () => {
   const page = await open('/ui/projects');
   await page.getByRole('link', { name: 'New project' }).click();
-  await page.locator('input[type=file]').setInputFiles({ name: 'docker-compose.yml', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${FILE}`, 'utf16le') });
+  await page.locator('input[type=file]').setInputFiles({ name: 'docker-compose.yml', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${FILE}`) });
   await page.getByRole('button', { name: 'Add web.env' }).click();
   await page.getByLabel('Text of web.env').fill('GREETING=<b>hello</b>');
   await page.getByLabel('Deploy anyway').check();
