@@ -120,10 +120,14 @@ forget_member() {
 
 # The address may be the only one that the settings have, so the remaining members take its place.
 replace_member() {
-  gone=$(echo "$1" | sed 's/\./\\./g') settings=/etc/dockermod/cluster.yaml remembered=/var/cache/dockermod/members
+  address=$1 gone=$(echo "$1" | sed 's/\./\\./g') settings=/etc/dockermod/cluster.yaml remembered=/var/cache/dockermod/members
   shift
   [ ! -e "$remembered" ] || sed -i "/^$gone:/d" "$remembered" || return
-  grep -q "^      - \"$gone:" "$settings" || return 0
+  grep -qE "^([^#]*[^#0-9.])?$gone:[0-9]" "$settings" || return 0
+  if ! grep -q "^      - \"$gone:" "$settings"; then
+    echo "The list in $settings has been reformatted: replace $address there with $*, and repeat this command" >&2
+    return 1
+  fi
   for member; do
     grep -qF -e "- \"$member\"" "$settings" || sed -i "s/^    addresses:$/&\n      - \"$member\"/" "$settings" || return
   done

@@ -58,7 +58,7 @@ member_facts() {
   ! systemctl --quiet is-enabled dockermod-nightly.timer || echo backup=yes
   [ ! -e /etc/dockermod/nightly.env ] || echo backup-settings=yes
   sed -n "s|^export RESTIC_REPOSITORY='\(/.*\)'$|backup-folder=\1|p" /etc/dockermod/nightly.env
-  sed -n 's/^      - "\(.*\):[0-9]*"$/lists=\1/p' /etc/dockermod/cluster.yaml
+  sed 's/#.*//' /etc/dockermod/cluster.yaml | grep -oE '[A-Za-z0-9.-]+:[0-9]+' | sed 's/\(.*\):.*/lists=\1/'
   sed -n 's/^\([0-9.]*\):.*/lists=\1/p' /var/cache/dockermod/members || true
 } 2>/dev/null
 

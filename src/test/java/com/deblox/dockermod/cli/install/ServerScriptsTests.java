@@ -13,6 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +26,7 @@ class ServerScriptsTests {
 
 	private static final String START = """
 			for tool in awk grep head sed tail tr; do ln -s "$(command -v $tool)" "$0"; done
-			eval "$(sed "s,/usr/,$0/,g; s,/snap/,$0/snap/,g; s,/etc/,$0/,g" src/main/resources/install/*.sh)"
+			eval "$(sed "s,/usr/,$0/,g; s,/snap/,$0/snap/,g; s,/etc/,$0/,g; s,/var/cache/,$0/,g" src/main/resources/install/*.sh)"
 			PATH=$0
 			sleep() { :; }
 			timeout() { [ $1 != --verbose ] || shift; shift; "$@"; }
@@ -97,6 +98,30 @@ class ServerScriptsTests {
 						+ "echo $(try_spread_network 3>&1; echo $?)")
 					.formatted(containers, networks, works)))
 			.containsExactly(result);
+	}
+
+	@Test
+	void replaceMemberPutsTheOthersInItsPlace() throws IOException {
+		Path settings = writeMembers("\n      - \"10.0.0.1:5700\"\n      - \"110.0.0.1:5700\"");
+		assertThat(run("replace_member 10.0.0.1 10.0.0.2:5700 && replace_member 10.0.0.1 && member_facts"))
+			.filteredOn((fact) -> fact.startsWith("lists="))
+			.containsExactly("lists=10.0.0.2", "lists=110.0.0.1");
+		assertThat(settings).content().endsWith("addresses:\n      - \"10.0.0.2:5700\"\n      - \"110.0.0.1:5700\"\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { " [10.0.0.1:5700, '10.0.0.3:5700']", "\n    - 10.0.0.1:5700\n    - 10.0.0.3:5700" })
+	void replaceMemberWhenTheListIsReformattedSaysWhatToChange(String list) throws IOException {
+		Path settings = writeMembers(list);
+		assertThat(run("member_facts; replace_member 10.0.0.1 10.0.0.2:5700 2>&1 || echo failed"))
+			.contains("lists=10.0.0.1", "lists=10.0.0.3", "failed")
+			.anyMatch((line) -> line.contains("replace 10.0.0.1 there with 10.0.0.2:5700"));
+		assertThat(settings).content().endsWith(list + "\n");
+	}
+
+	private Path writeMembers(String list) throws IOException {
+		return Files.writeString(Files.createDirectories(this.folder.resolve("dockermod")).resolve("cluster.yaml"),
+				"dockermod:\n  members:\n    port: 5700\n    addresses:" + list + "\n");
 	}
 
 	private List<String> run(String script) throws IOException {
