@@ -1,6 +1,5 @@
 package com.deblox.dockermod.base.formats;
 
-import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,10 +63,9 @@ public record PruneFilter(List<String> labels, List<String> excluded, @Nullable 
 			if (ago != null) {
 				return now.minus(ago);
 			}
-			if (text.matches("[0-9]+(\\.[0-9]+)?")) {
-				BigDecimal seconds = new BigDecimal(text);
-				return Instant.ofEpochSecond(seconds.toBigInteger().longValueExact(),
-						seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
+			Instant exact = DockerTime.parse(text);
+			if (exact != null) {
+				return exact;
 			}
 			TemporalAccessor time = TIMESTAMP.parseBest(text, OffsetDateTime::from, LocalDateTime::from);
 			return (time instanceof LocalDateTime local) ? local.atZone(ZoneId.systemDefault()).toInstant()

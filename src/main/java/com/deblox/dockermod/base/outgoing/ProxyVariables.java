@@ -1,6 +1,5 @@
 package com.deblox.dockermod.base.outgoing;
 
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -17,6 +16,7 @@ import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.net.Ports;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import org.springframework.util.StringUtils;
 
 /**
@@ -116,11 +116,10 @@ public record ProxyVariables(Map<String, String> environment) {
 		return domain.startsWith(".") ? host.endsWith(domain) : ("." + host).endsWith("." + domain);
 	}
 
+	/** The matcher gets only literals, so it never asks a name server. */
 	private static boolean isIn(InetAddress address, @Nullable InetAddress network, int prefix) {
-		int bits = 8 * address.getAddress().length;
-		return network != null && 8 * network.getAddress().length == bits && prefix <= bits
-				&& new BigInteger(1, address.getAddress()).xor(new BigInteger(1, network.getAddress()))
-					.bitLength() <= bits - prefix;
+		return network != null && prefix <= Byte.SIZE * network.getAddress().length
+				&& new IpAddressMatcher(network.getHostAddress() + "/" + prefix).matches(address.getHostAddress());
 	}
 
 	private static @Nullable InetAddress literal(String text) {

@@ -3,11 +3,11 @@ package com.deblox.dockermod.cli.access;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +18,7 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import org.jspecify.annotations.Nullable;
+import org.apache.hc.core5.net.URIBuilder;
 
 /**
  * Listens on loopback for the provider's redirect of the browser, which carries the
@@ -57,7 +57,10 @@ final class LoopbackRedirect implements AutoCloseable {
 	 */
 	void expect(String state) {
 		this.server.createContext(PATH, (exchange) -> {
-			Map<String, String> query = parameters(exchange.getRequestURI().getRawQuery());
+			Map<String, String> query = new HashMap<>();
+			new URIBuilder(exchange.getRequestURI()).setPlusAsBlank(true)
+				.getQueryParams()
+				.forEach((pair) -> query.put(pair.getName(), Objects.toString(pair.getValue(), "")));
 			boolean isExpected = state.equals(query.get("state"));
 			try (exchange) {
 				answer(exchange, isExpected ? 200 : 400, isExpected ? "Close this tab, and go back to the terminal."
@@ -69,16 +72,6 @@ final class LoopbackRedirect implements AutoCloseable {
 				}
 			}
 		});
-	}
-
-	/** The HTTP server has already refused a query with an invalid escape. */
-	private static Map<String, String> parameters(@Nullable String query) {
-		Map<String, String> parameters = new HashMap<>();
-		for (String pair : (query != null) ? query.split("&", -1) : new String[0]) {
-			String[] halves = pair.split("=", 2);
-			parameters.put(halves[0], (halves.length > 1) ? URLDecoder.decode(halves[1], StandardCharsets.UTF_8) : "");
-		}
-		return parameters;
 	}
 
 	private static void answer(HttpExchange exchange, int status, String sentence) throws IOException {

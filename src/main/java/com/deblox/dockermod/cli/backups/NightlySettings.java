@@ -11,10 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.linux.ShellWord;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.PrivateFiles;
+import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.output.TextFormat;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +59,6 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 			"gs", "GOOGLE", "swift", "(OS|ST)", "rclone", "RCLONE", "rest", "RESTIC_REST");
 
 	private static final Pattern LINE = Pattern.compile("export (\\w+)='(.*)'");
-
-	private static final String QUOTE = "'\\''";
 
 	/** Reads this host's file. Without one, the variables of the process count. */
 	static NightlySettings of(Path folder, CliEnvironment environment) {
@@ -123,6 +123,7 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 	private static Map<String, String> given(CliEnvironment environment) {
 		Map<String, String> variables = new TreeMap<>(environment.env());
 		variables.entrySet().removeIf((one) -> one.getValue().isEmpty() || !OF_RESTIC.matcher(one.getKey()).matches());
+		variables.forEach(ProcessText::checkVariable);
 		return variables;
 	}
 
@@ -144,7 +145,7 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 				throw new CommandException(ExitStatus.FAILED,
 						file + " has a line in an unknown form: write each one as export NAME='value'");
 			}
-			variables.put(parts.group(1), parts.group(2).replace(QUOTE, "'"));
+			variables.put(parts.group(1), parts.group(2).replace(ShellWord.QUOTE, "'"));
 		}
 		return variables;
 	}
@@ -247,7 +248,7 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 				throw new CommandException(ExitStatus.USAGE,
 						name + " has a line break: remove it, or unset the variable");
 			}
-			text.append("export ").append(name).append("='").append(value.replace("'", QUOTE)).append("'\n");
+			text.append("export ").append(name).append('=').append(ShellWord.quote(value)).append('\n');
 		});
 		try {
 			PrivateFiles.replace(file(), text.toString());

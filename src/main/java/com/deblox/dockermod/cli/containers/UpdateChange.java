@@ -3,12 +3,12 @@ package com.deblox.dockermod.cli.containers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.formats.DockerSize;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -30,8 +30,6 @@ final class UpdateChange {
 
 	private static final Pattern PUBLISHED = Pattern
 		.compile("(?:(?:(?<address>[\\d.]+|\\[[\\p{XDigit}:.]+]):)?(?<host>\\d{0,5}):)?" + PORT);
-
-	private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,15}(?:\\.\\d+)?)([kmgt]?)i?b?");
 
 	private static final Pattern CPUS = Pattern.compile("\\d{0,4}\\.?\\d{1,5}");
 
@@ -91,10 +89,11 @@ final class UpdateChange {
 		ObjectNode patch = readSpec();
 		addPorts(patch);
 		if (this.memory != null) {
-			Matcher size = match(SIZE, "--memory", this.memory, "512m or 2g");
-			int power = " kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT));
-			object(patch, "/HostConfig").put("Memory",
-					(long) (Double.parseDouble(size.group(1)) * Math.pow(1024, power)));
+			long size = DockerSize.parse(this.memory);
+			if (size < 0) {
+				throw invalid("--memory", this.memory, "512m or 2g");
+			}
+			object(patch, "/HostConfig").put("Memory", size);
 		}
 		if (this.cpus != null) {
 			object(patch, "/HostConfig").put("NanoCpus",
@@ -130,9 +129,13 @@ final class UpdateChange {
 	private static Matcher match(Pattern pattern, String option, String value, String example) {
 		Matcher matcher = pattern.matcher(value);
 		if (!matcher.matches()) {
-			throw new CommandException(ExitStatus.USAGE, option + " is '" + value + "': write it as in " + example);
+			throw invalid(option, value, example);
 		}
 		return matcher;
+	}
+
+	private static CommandException invalid(String option, String value, String example) {
+		return new CommandException(ExitStatus.USAGE, option + " is '" + value + "': write it as in " + example);
 	}
 
 	private ObjectNode readSpec() {

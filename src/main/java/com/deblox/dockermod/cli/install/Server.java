@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.linux.ProgramRun;
+import com.deblox.dockermod.base.linux.ShellWord;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -214,9 +215,7 @@ public final class Server {
 	}
 
 	private ProgramRun call(List<String> words) {
-		String call = words.stream()
-			.map((word) -> "'" + word.replace("'", "'\\''") + "'")
-			.collect(Collectors.joining(" "));
+		String call = words.stream().map(ShellWord::quote).collect(Collectors.joining(" "));
 		// the braces keep a call from running if only a part of it arrives
 		return execute(command(this.shell), this.passwordLine + script("facts.sh") + script("changes.sh") + "{ echo "
 				+ START + "; " + call + "; } </dev/null\n");

@@ -1,17 +1,15 @@
 package com.deblox.dockermod.cli.nodes;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 
@@ -99,13 +97,7 @@ public record Invitation(String cluster, int port, int memberPort, List<String> 
 	}
 
 	private static String checksum(String fields) {
-		try {
-			byte[] digest = MessageDigest.getInstance("SHA-256").digest(fields.getBytes(StandardCharsets.US_ASCII));
-			return HexFormat.of().formatHex(digest).substring(0, CHECKSUM);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException(ex);
-		}
+		return Sha256.hex(fields).substring(0, CHECKSUM);
 	}
 
 	/** Leaves out the secret and the token. */

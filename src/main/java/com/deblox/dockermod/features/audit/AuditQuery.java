@@ -1,15 +1,13 @@
 package com.deblox.dockermod.features.audit;
 
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerTime;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +32,6 @@ record AuditQuery(@Nullable String who, @Nullable String what, @Nullable Instant
 
 	/** Shorter words, such as {@code db}, match the start of too many ids by chance. */
 	private static final int LEAST_OF_ID = 4;
-
-	private static final Pattern SECONDS = Pattern.compile("\\d{1,12}(\\.\\d{1,9})?");
 
 	private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s/?&=,]+");
 
@@ -87,15 +83,13 @@ record AuditQuery(@Nullable String who, @Nullable String what, @Nullable Instant
 		if (value == null) {
 			return null;
 		}
-		try {
-			// an unencoded plus before the zone arrives as a space
-			return SECONDS.matcher(value).matches() ? Instant.EPOCH.plus(Duration.parse("PT" + value + "S"))
-					: OffsetDateTime.parse(value.replace(' ', '+')).toInstant();
-		}
-		catch (DateTimeException ex) {
+		// an unencoded plus before the zone arrives as a space
+		Instant time = DockerTime.parse(value.replace(' ', '+'));
+		if (time == null) {
 			throw BadRequests.badRequest("The parameter \"" + parameter + "\" is \"" + BadRequests.shown(value)
 					+ "\": it must be a time, as in 2026-11-28T03:00:00Z, or seconds since 1970");
 		}
+		return time;
 	}
 
 	/** Whether the search includes a moment between two times. */

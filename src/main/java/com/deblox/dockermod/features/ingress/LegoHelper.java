@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.ShellWord;
 import com.deblox.dockermod.base.outgoing.HostTrust;
 import com.deblox.dockermod.base.outgoing.PemBlocks;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -170,14 +171,15 @@ final class LegoHelper implements DnsOrders.Issuer {
 				status=$?
 				echo $status
 				if [ $status = 0 ]; then cat certificates/%8$s.crt certificates/%8$s.key; else tail -n 200 log; fi
-				""".formatted(quote("accounts/" + directory.getAuthority().replace(':', '_') + "/" + user + "/keys"),
-				quote(order.accountKey()), quote(user), quote(authorities()),
+				""".formatted(
+				ShellWord.quote("accounts/" + directory.getAuthority().replace(':', '_') + "/" + user + "/keys"),
+				ShellWord.quote(order.accountKey()), ShellWord.quote(user), ShellWord.quote(authorities()),
 				all.entrySet()
 					.stream()
-					.map((each) -> "export " + each.getKey() + "=" + quote(each.getValue()))
+					.map((each) -> "export " + each.getKey() + "=" + ShellWord.quote(each.getValue()))
 					.collect(Collectors.joining("\n")),
-				TIME.toSeconds(), words.stream().map(LegoHelper::quote).collect(Collectors.joining(" ")),
-				quote(order.name().replace('*', '_')));
+				TIME.toSeconds(), words.stream().map(ShellWord::quote).collect(Collectors.joining(" ")),
+				ShellWord.quote(order.name().replace('*', '_')));
 	}
 
 	/** Returns the CAs that the node itself would trust for an order. */
@@ -190,10 +192,6 @@ final class LegoHelper implements DnsOrders.Issuer {
 			throw new IngressException(this.host.name() + " cannot read its CAs (" + ex + ")",
 					"check dockermod.ingress.acme-ca-file and SSL_CERT_FILE");
 		}
-	}
-
-	private static String quote(String word) {
-		return "'" + word.replace("'", "'\\''") + "'";
 	}
 
 	/** Returns the end of a log in one line, without its notes of progress. */

@@ -1,12 +1,12 @@
 package com.deblox.dockermod.features.ingress;
 
-import java.math.BigInteger;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.server.web.BadRequests;
+
+import org.springframework.security.web.util.matcher.IpAddressMatcher;
 
 /**
  * The load balancers and CDNs that may name the address of a visitor. Each is trusted in
@@ -40,17 +40,11 @@ record TrustedProxies(List<String> headers, List<String> proxyProtocol) {
 		return hops[last].strip();
 	}
 
+	/** The matcher gets only literals, so it never asks a name server. */
 	private boolean includes(String address) {
-		return !address.contains("/") && MiddlewareTypes.isNetwork(address)
-				&& all().stream().anyMatch((network) -> contains(network, InetAddress.ofLiteral(address).getAddress()));
-	}
-
-	private static boolean contains(String network, byte[] address) {
-		String[] parts = network.split("/", 2);
-		byte[] base = InetAddress.ofLiteral(parts[0]).getAddress();
-		int free = (parts.length == 1) ? 0 : base.length * Byte.SIZE - Integer.parseInt(parts[1]);
-		return base.length == address.length
-				&& new BigInteger(1, base).xor(new BigInteger(1, address)).bitLength() <= free;
+		return !address.contains("/") && MiddlewareTypes.isNetwork(address) && all().stream()
+			.anyMatch(
+					(network) -> MiddlewareTypes.isNetwork(network) && new IpAddressMatcher(network).matches(address));
 	}
 
 	/** Says what is wrong with them, and how to fix it. */

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.DockerSize;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -81,7 +82,7 @@ record ContainerLimits(Map<Limit, Long> limits) {
 
 	private void limitLog(ObjectNode options, List<String> warnings) {
 		long most = get(Limit.LOG_SIZE);
-		long size = Limit.size(options.path(MAX_SIZE).asString(""));
+		long size = DockerSize.parse(options.path(MAX_SIZE).asString(""));
 		String files = options.path(MAX_FILE).asString("1");
 		if (size > 0 && files.matches("[1-9]\\d{0,2}") && size * Long.parseLong(files) <= most) {
 			// the default of the daemon can be higher

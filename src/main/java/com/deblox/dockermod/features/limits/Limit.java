@@ -3,9 +3,8 @@ package com.deblox.dockermod.features.limits;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+
+import com.deblox.dockermod.base.formats.DockerSize;
 
 /**
  * The settings that limit an owner. Memory counts in bytes, and CPUs in billionths, as in
@@ -45,12 +44,8 @@ enum Limit {
 	/** One CPU, in the unit of {@code NanoCpus}. */
 	static final long PROCESSOR = 1_000_000_000;
 
-	private static final Pattern SIZE = Pattern.compile("(\\d{1,13}(?:\\.\\d{1,9})?) ?(?:([kmgt])i?)?b?");
-
 	/** Docker refuses less memory, and a smaller log is of no use. */
 	private static final long LEAST_SIZE = 6 << 20;
-
-	private static final long MOST = 1L << 50;
 
 	private final String key;
 
@@ -82,7 +77,7 @@ enum Limit {
 	/** Parses an amount, and returns -1 if the text is invalid. */
 	long parse(String text) {
 		if (isSize()) {
-			long size = size(text);
+			long size = DockerSize.parse(text);
 			return (size >= LEAST_SIZE) ? size : -1;
 		}
 		if (isCpus()) {
@@ -91,20 +86,6 @@ enum Limit {
 			return (amount > 0) ? amount : -1;
 		}
 		return text.matches("\\d{1,9}") ? Long.parseLong(text) : -1;
-	}
-
-	/**
-	 * Parses a size as Docker does, in powers of 1024. Returns -1 if the text is invalid.
-	 */
-	static long size(String text) {
-		Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-		if (!size.matches()) {
-			return -1;
-		}
-		long unit = (size.group(2) == null) ? 1 : 1L << (10 * ("kmgt".indexOf(size.group(2)) + 1));
-		return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(unit))
-			.min(BigDecimal.valueOf(MOST))
-			.longValue();
 	}
 
 	/** Describes the allowed values of the setting, for an error. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.formats.DockerSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,7 +75,7 @@ class LimitsTests {
 	@CsvSource({ "512m, 536870912", "512MB, 536870912", "1.5G, 1610612736", "2 GiB, 2147483648", "1000, 1000",
 			"9999999999999t, 1125899906842624", "-1, -1", "m, -1", "1e9, -1", "'1,5g', -1" })
 	void sizeCountsInPowersOf1024(String text, long bytes) {
-		assertThat(Limit.size(text)).isEqualTo(bytes);
+		assertThat(DockerSize.parse(text)).isEqualTo(bytes);
 	}
 
 }

@@ -123,7 +123,7 @@ class ActionTableTests {
 				"`id`:`web`,`tail`:5,`since`:1416312239,`until`:`2014-11-18T12:04:00+00:00`,`timestamps`:true", ""));
 		assertThat(this.actions.requests).extracting((asked) -> asked.method() + " " + asked.path())
 			.containsExactly("GET /containers/web/json",
-					"GET /containers/web/logs?stdout=1&stderr=1&tail=5&since=1416312239&until=1416312240.000000000&timestamps=1");
+					"GET /containers/web/logs?stdout=1&stderr=1&tail=5&since=1416312239.000000000&until=1416312240.000000000&timestamps=1");
 	}
 
 	private static String message(String action, String fields, String field) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.ShellWord;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,7 +42,7 @@ public final class DumpCommands {
 	}
 
 	static String quote(String word) {
-		return word.matches("[\\w./=:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+		return word.matches("[\\w./=:-]+") ? word : ShellWord.quote(word);
 	}
 
 	/** Returns the error of a load on top of files that can be the database. */
