@@ -107,7 +107,7 @@ leave_cluster() {
 }
 
 unregister_node() {
-  node unregister "$1" 2>&1
+  node nodes unregister "$1" 2>&1
 }
 
 # forget_member ADDRESS MEMBER... restarts the node, which would otherwise keep the address, and write it again.

@@ -63,7 +63,8 @@ final class BackupGrowthMeasurement {
 
 	/** Returns the bytes of the repository afterwards. */
 	private static double night(BenchLab lab) throws IOException {
-		lab.shell("set -o pipefail; script/dockermod backup bench-night --stop | " + RESTIC + " backup --stdin");
+		lab.shell(
+				"set -o pipefail; script/dockermod backups create bench-night --stop | " + RESTIC + " backup --stdin");
 		return sizeOf(Path.of(REPOSITORY));
 	}
 

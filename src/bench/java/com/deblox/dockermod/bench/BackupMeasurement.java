@@ -21,7 +21,7 @@ final class BackupMeasurement {
 
 	private static final String FILE = "target/bench-backup.tar";
 
-	private static final String BACKUP = "script/dockermod backup bench-backup -o " + FILE;
+	private static final String BACKUP = "script/dockermod backups create bench-backup -o " + FILE;
 
 	private BackupMeasurement() {
 	}

@@ -66,7 +66,7 @@ final class IngressMeasurement {
 			}
 			finally {
 				lab.shell(
-						"set +e; script/cluster up; docker rm -f bench-traefik; for words in 'undrain node3' 'projects remove bench-ingress' 'ingress remove node'{1,2}; do script/dockermod $words; done; true");
+						"set +e; script/cluster up; docker rm -f bench-traefik; for words in 'nodes undrain node3' 'projects remove bench-ingress' 'ingress remove node'{1,2}; do script/dockermod $words; done; true");
 				lab.first().node().delete("/cluster/projects/bench-ingress/files").send();
 			}
 		});
@@ -93,10 +93,10 @@ final class IngressMeasurement {
 					.failuresDuring(both, "script/dockermod update --keep-image -e TZ=UTC bench-ingress-web-{1,2,3}")
 					.size());
 		failed.put("drain", this.site.failuresDuring(both,
-				"script/dockermod drain --stop node3; script/dockermod undrain node3; docker start bench-ingress-web-{1,2,3}")
+				"script/dockermod nodes drain --stop node3; script/dockermod nodes undrain node3; docker start bench-ingress-web-{1,2,3}")
 			.size());
 		failed.put("renewal",
-				this.site.failuresDuring(both, "script/dockermod domains renew " + this.site.domain()).size());
+				this.site.failuresDuring(both, "script/dockermod certificates renew " + this.site.domain()).size());
 		failed.put("restart", this.site.failuresDuring(both, "script/cluster restart node2").size());
 		report.add(FAILED, failed.values().stream().mapToInt(Integer::intValue).sum(), "of %d %s", this.site.sent(),
 				failed);

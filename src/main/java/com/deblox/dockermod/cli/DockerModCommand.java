@@ -190,7 +190,7 @@ public final class DockerModCommand extends Invocation implements Runnable {
 
 	private int reportWrongUsage(ParameterException ex) {
 		err().printNow((ex.getCause() instanceof InvalidPathException path) ? ProcessText.explain(path)
-				: WrongUsage.explain(ex));
+				: new WrongUsage(this::commandLine).explain(ex));
 		return ExitStatus.USAGE;
 	}
 
@@ -227,7 +227,8 @@ public final class DockerModCommand extends Invocation implements Runnable {
 		for (String word : (words != null) ? words : List.<String>of()) {
 			CommandLine subcommand = line.getSubcommands().get(word);
 			if (subcommand == null) {
-				throw new CommandException(ExitStatus.USAGE, WrongUsage.unknownCommand(word, line));
+				throw new CommandException(ExitStatus.USAGE,
+						new WrongUsage(this::commandLine).unknownCommand(word, line));
 			}
 			line = subcommand;
 		}

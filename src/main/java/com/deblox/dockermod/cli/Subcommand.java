@@ -5,62 +5,48 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.ListOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
  * A row of {@link Subcommands}.
  *
  * @param path the words after {@code dockermod}
- * @param released an earlier spelling that the help does not list, or an empty string
  * @param summary the line in the main help; empty for a member of a family
  * @param command {@code null} if the class of its family declares it
  * @param exceptions the options with which a change only reads, or with which another
  * command is a change
  */
-record Subcommand(String path, String released, String summary, @Nullable Function<Invocation, Object> command,
-		Set<Trait> traits, List<String> exceptions) {
+record Subcommand(String path, String summary, @Nullable Function<Invocation, Object> command, Set<Trait> traits,
+		List<String> exceptions) {
 
 	/** A command that the main help lists. */
 	static Subcommand of(String name, String summary, Supplier<Object> command, Trait... traits) {
-		return new Subcommand(name, "", summary, (invocation) -> command.get(), Set.of(traits), List.of());
+		return new Subcommand(name, summary, (invocation) -> command.get(), Set.of(traits), List.of());
 	}
 
 	/** A command that the class of its family declares. */
 	static Subcommand member(String path, Trait... traits) {
-		return new Subcommand(path, "", "", null, Set.of(traits), List.of());
-	}
-
-	/**
-	 * A member of a family that has two spellings. It has no fixed parent, so its
-	 * constructor gets the invocation.
-	 */
-	static Subcommand renamed(String path, String released, Function<Invocation, Object> command, Trait... traits) {
-		return new Subcommand(path, released, "", command, Set.of(traits), List.of());
+		return new Subcommand(path, "", null, Set.of(traits), List.of());
 	}
 
 	/** A member of a family whose constructor gets the invocation. */
 	static Subcommand member(String path, Function<Invocation, Object> command, Trait... traits) {
-		return renamed(path, "", command, traits);
+		return new Subcommand(path, "", command, Set.of(traits), List.of());
 	}
 
 	Subcommand exceptWith(String... options) {
-		return new Subcommand(this.path, this.released, this.summary, this.command, this.traits, List.of(options));
+		return new Subcommand(this.path, this.summary, this.command, this.traits, List.of(options));
 	}
 
-	boolean isRenamed() {
-		return !this.released.isEmpty();
-	}
-
-	List<String> spellings() {
-		return isRenamed() ? List.of(this.path, this.released) : List.of(this.path);
+	/** Whether it belongs to a family, but cannot see the options of that. */
+	boolean isDetached() {
+		return this.command != null && this.path.contains(" ");
 	}
 
 	boolean isChange(ParseResult options) {
@@ -68,31 +54,19 @@ record Subcommand(String path, String released, String summary, @Nullable Functi
 				&& this.traits.contains(Trait.CHANGE) != this.exceptions.stream().anyMatch(options::hasMatchedOption);
 	}
 
-	/** Creates one spelling of the command. Its family must be there already. */
-	void addTo(CommandLine root, String spelling) {
+	/** Creates the command. Its family must be there already. */
+	void addTo(CommandLine root) {
 		if (this.command == null) {
 			return;
 		}
-		List<String> words = List.of(spelling.split(" ", -1));
+		List<String> words = List.of(this.path.split(" ", -1));
 		Object created = this.command.apply(root.getCommand());
 		CommandLine line = (created instanceof CommandLine given) ? given : new CommandLine(created);
-		if (isRenamed()) {
-			describe(line.getCommandSpec().name(words.getLast()), spelling.equals(this.path));
-		}
 		CommandLine parent = (words.size() == 1) ? root
 				: Objects.requireNonNull(root.getSubcommands().get(words.getFirst()));
 		parent.addSubcommand(words.getLast(), line);
 		if (this.traits.contains(Trait.LS)) {
 			skipLs(line.getCommandSpec());
-		}
-	}
-
-	private void describe(CommandSpec spec, boolean isListed) {
-		UsageMessageSpec usage = spec.usageMessage().hidden(!isListed);
-		String other = "'dockermod " + (isListed ? this.released : this.path) + "' is the same command.";
-		usage.footer(Stream.concat(Stream.of(usage.footer()), Stream.of("", other)).toArray(String[]::new));
-		if (spec.name().equals("remove")) {
-			spec.aliases("rm");
 		}
 	}
 

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.cli;
 
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,7 +58,8 @@ import picocli.CommandLine.ParseResult;
 /**
  * The commands of {@code dockermod}, in the groups and the order of its help. To read the
  * options of all commands takes longer than to run one, so this table creates them on
- * demand. A member of a family needs a row only if it has a trait or two spellings.
+ * demand. A member of a family needs a row only if it has a trait, or if the class of the
+ * family does not declare it.
  */
 final class Subcommands {
 
@@ -100,9 +100,8 @@ final class Subcommands {
 				.exceptWith("--force", "--forget"),
 			Subcommand.of("backups", "Create, list and restore backups, also the nightly ones", BackupsCommand::new,
 					Trait.REPOSITORY, Trait.LS),
-			Subcommand.renamed("backups create", "backup", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
-			Subcommand.renamed("backups restore", "restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT,
-					Trait.CHANGE),
+			Subcommand.member("backups create", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
+			Subcommand.member("backups restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT, Trait.CHANGE),
 			Subcommand.member("backups disable", Trait.CHANGE),
 			Subcommand.member("backups run", Trait.REPOSITORY, Trait.FILLS, Trait.CHANGE),
 			Subcommand.member("backups secret", Trait.REPOSITORY), Subcommand.member("backups setup", Trait.CHANGE));
@@ -113,15 +112,13 @@ final class Subcommands {
 			Subcommand.member("domains grant", Trait.CHANGE), Subcommand.member("domains revoke", Trait.CHANGE),
 			Subcommand.of("certificates", "List, order, add and renew certificates, and print the CAs",
 					CertificatesCommand::new, Trait.LS),
-			Subcommand
-				.renamed("certificates add", "ingress add-certificate", CertificatesCommand.Add::new, Trait.CHANGE),
+			Subcommand.member("certificates add", CertificatesCommand.Add::new, Trait.CHANGE),
 			Subcommand.member("certificates order", OrderCertificateCommand::new, Trait.CHANGE),
-			Subcommand.renamed("certificates remove", "ingress remove-certificate", RemoveCertificateCommand::new,
-					Trait.CHANGE),
-			Subcommand.renamed("certificates renew", "domains renew", CertificatesCommand.Renew::new, Trait.CHANGE),
+			Subcommand.member("certificates remove", RemoveCertificateCommand::new, Trait.CHANGE),
+			Subcommand.member("certificates renew", CertificatesCommand.Renew::new, Trait.CHANGE),
 			Subcommand.member("certificates replace-keys", CertificatesCommand.ReplaceKeys::new, Trait.CHANGE),
-			Subcommand.renamed("certificates domains-ca", "domains authority", CertificatesCommand.Authority::new),
-			Subcommand.renamed("certificates cluster-ca", "authority", CertificateAuthorityCommand::new),
+			Subcommand.member("certificates domains-ca", CertificatesCommand.Authority::new),
+			Subcommand.member("certificates cluster-ca", CertificateAuthorityCommand::new),
 			Subcommand.of("ingress", "Choose the hosts that serve the domains", IngressCommand::new, Trait.LS),
 			Subcommand.member("ingress add-middleware", Trait.CHANGE), Subcommand.member("ingress add", Trait.CHANGE),
 			Subcommand.member("ingress remove-middleware", Trait.CHANGE),
@@ -129,12 +126,12 @@ final class Subcommands {
 
 	private static final List<Subcommand> HOSTS = List.of(
 			Subcommand.of("nodes", "List, drain and unregister the nodes", NodesCommand::new, Trait.LS),
-			Subcommand.renamed("nodes drain", "drain", DrainCommand::new, Trait.CHANGE),
-			Subcommand.renamed("nodes undrain", "undrain", NodeStateCommand::undrain, Trait.CHANGE),
-			Subcommand.renamed("nodes rebalance", "rebalance", RebalanceCommand::new, Trait.CHANGE),
+			Subcommand.member("nodes drain", DrainCommand::new, Trait.CHANGE),
+			Subcommand.member("nodes undrain", NodeStateCommand::undrain, Trait.CHANGE),
+			Subcommand.member("nodes rebalance", RebalanceCommand::new, Trait.CHANGE),
 			Subcommand.member("nodes recover", RecoverCommand::new, Trait.REPOSITORY, Trait.CHANGE),
-			Subcommand.renamed("nodes unregister", "unregister", UnregisterCommand::new, Trait.CHANGE),
-			Subcommand.renamed("nodes register", "register", NodeStateCommand::register, Trait.CHANGE),
+			Subcommand.member("nodes unregister", UnregisterCommand::new, Trait.CHANGE),
+			Subcommand.member("nodes register", NodeStateCommand::register, Trait.CHANGE),
 			Subcommand.of("cluster", "Install, upgrade, join, leave or restore a cluster", ClusterCommand::new),
 			Subcommand.member("cluster address", Trait.HOST_ONLY, Trait.CHANGE),
 			Subcommand.member("cluster create", Trait.HOST_ONLY, Trait.CHANGE),
@@ -189,15 +186,8 @@ final class Subcommands {
 
 	/** Adds the command with this name. For any other word, it adds all commands. */
 	static void addTo(CommandLine root, String word) {
-		boolean isKnown = !word.contains(" ") && ALL.stream().anyMatch((row) -> row.spellings().contains(word));
-		// an earlier spelling can belong to the family of a later row
-		for (Subcommand row : ALL.stream().sorted(Comparator.comparing(Subcommand::isRenamed)).toList()) {
-			for (String spelling : row.spellings()) {
-				if (!isKnown || spelling.equals(word) || spelling.startsWith(word + " ")) {
-					row.addTo(root, spelling);
-				}
-			}
-		}
+		List<Subcommand> family = ALL.stream().filter((row) -> row.path().split(" ", 2)[0].equals(word)).toList();
+		(family.isEmpty() ? ALL : family).forEach((row) -> row.addTo(root));
 	}
 
 	static boolean isHostOnly(ParseResult root) {
@@ -232,14 +222,13 @@ final class Subcommands {
 	}
 
 	/**
-	 * Refuses the options of a family that a member with two spellings would ignore, as
-	 * in {@code backups -p shop create}.
+	 * Refuses the options of a family that its member would ignore, as in
+	 * {@code backups -p shop create}.
 	 */
 	static void checkOptions(ParseResult root) {
 		ParseResult family = root.subcommand();
 		ParseResult member = last(root);
-		if (family == null
-				|| rowOf(member).filter((row) -> row.isRenamed() && row.path().equals(spelling(member))).isEmpty()) {
+		if (family == null || rowOf(member).filter(Subcommand::isDetached).isEmpty()) {
 			return;
 		}
 		Stream.concat(family.matchedOptions().stream(), member.matchedOptions().stream().filter(OptionSpec::inherited))
@@ -256,13 +245,9 @@ final class Subcommands {
 	}
 
 	private static Optional<Subcommand> rowOf(ParseResult command) {
-		String spelling = spelling(command);
-		return ALL.stream().filter((row) -> row.spellings().contains(spelling)).findFirst();
-	}
-
-	private static String spelling(ParseResult command) {
 		CommandSpec spec = command.commandSpec();
-		return spec.qualifiedName().substring(spec.root().name().length()).strip();
+		String path = spec.qualifiedName().substring(spec.root().name().length()).strip();
+		return ALL.stream().filter((row) -> row.path().equals(path)).findFirst();
 	}
 
 	/** Returns the groups with one line for each command, and examples. */

@@ -111,9 +111,9 @@ class TourLabTests extends LabTests {
 		MoveLab.checkOnlyOn(target, List.of("shop-db-1"), List.of("shop_data"));
 		assertThat(exec("shop-db-1", read)).isEqualTo("word page 70:71");
 		checkOwners("shop-db-1");
-		assertThat(Dockermod.run(node2, "backup", "shop", "--live", "-o", this.folder + "/shop.tar").err())
+		assertThat(Dockermod.run(node2, "backups", "create", "shop", "--live", "-o", this.folder + "/shop.tar").err())
 			.contains("userns-remap", "--leave " + shop);
-		succeed("backup", "shop", "--live", "--leave", shop.toString(), "-o", this.folder + "/shop.tar");
+		succeed("backups", "create", "shop", "--live", "--leave", shop.toString(), "-o", this.folder + "/shop.tar");
 		String upload = "/cluster/files/content?container=shop-db-1&path=%s";
 		assertThat(node1.send("PUT", upload.formatted("/data/db/new"), "new").status()).isEqualTo(204);
 		assertThat(exec("shop-db-1", "stat -c %u:%g /data/db/new")).isEqualTo("70:71");
@@ -205,11 +205,11 @@ class TourLabTests extends LabTests {
 		MoveLab.onDaemon("node1", "run --rm -v saved:/data busybox sh -c", WRITE);
 		String tar = this.folder.resolve("saved.tar").toString();
 		await(30).until(() -> node2.send("GET", "/volumes/saved").status() == 200);
-		succeed("backup", "--volume", "saved", "-o", tar);
+		succeed("backups", "create", "--volume", "saved", "-o", tar);
 		docker("volume rm saved");
 		for (String target : List.of("node2", "node3")) {
 			await(30).until(() -> node2.send("GET", "/volumes/saved").status() == 404);
-			succeed("restore", tar, target);
+			succeed("backups", "restore", tar, target);
 			assertThat(MoveLab.onDaemon(target, "run --rm -v saved:/data busybox sh -c", VOLUME_OWNERS).lines())
 				.containsExactly("33:34", "70:71", "1000:1001", "0:0");
 			MoveLab.onDaemon(target, "volume rm saved");

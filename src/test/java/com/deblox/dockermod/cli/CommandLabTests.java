@@ -99,7 +99,8 @@ class CommandLabTests extends LabTests {
 				.lines()).contains("node2 habits-web-1 front");
 			assertThat(succeeds("logs habits")).isEqualTo("hello\n");
 			assertThat(succeeds("update habits --dry-run --image busybox")).contains("habits-web-1 on node2 would be");
-			assertThat(succeeds("drain node2 --move --dry-run")).contains("The project habits would move from node2");
+			assertThat(succeeds("nodes drain node2 --move --dry-run"))
+				.contains("The project habits would move from node2");
 			assertThat(succeeds("node ls")).doesNotContain("draining");
 			assertThat(succeeds("projects rm habits --dry-run")).contains("these containers: habits-web-1");
 			assertThat(Dockermod.run(node3, "projects", "rm", "habits", "--on", "node1", "--dry-run").err())
@@ -188,14 +189,15 @@ class CommandLabTests extends LabTests {
 		speaker("node1", "first", 1);
 		speaker("node1", "second", 1);
 		awaitKnown("first", "second");
-		Dockermod drain = Dockermod.run(node2, "drain", "node1", "--stop", "--timeout", "1");
+		Dockermod drain = Dockermod.run(node2, "nodes", "drain", "node1", "--stop", "--timeout", "1");
 		assertThat(drain.status()).as(drain.err()).isZero();
 		assertThat(drain.lines()).hasSize(3);
 		assertThat(drain.lines().get(0)).matches("\\[1/2\\] first \\([0-9a-f]{12}\\) stopped");
 		assertThat(drain.lines().get(1)).matches("\\[2/2\\] second \\([0-9a-f]{12}\\) stopped");
 		assertThat(drain.lines().get(2)).isEqualTo("node1 takes no new containers; stopped: 2, failed: 0.");
 		assertThat(Dockermod.run(node3, "nodes").lines().get(1)).contains("up, draining", "0/2");
-		assertThat(Dockermod.run(node3, "undrain", "node1").out()).isEqualTo("node1 takes new containers again.\n");
+		assertThat(Dockermod.run(node3, "nodes", "undrain", "node1").out())
+			.isEqualTo("node1 takes new containers again.\n");
 		assertThat(Dockermod.run(node3, "nodes").lines().get(1)).doesNotContain("draining");
 	}
 
@@ -224,7 +226,7 @@ class CommandLabTests extends LabTests {
 
 	@Test
 	void commandWhenItFailsPrintsOneSentenceAndSetsExitStatus() throws IOException {
-		Dockermod unknown = Dockermod.run(node1, "undrain", "nope");
+		Dockermod unknown = Dockermod.run(node1, "nodes", "undrain", "nope");
 		assertThat(unknown.status()).isEqualTo(1);
 		assertThat(unknown.err()).contains("No such node: nope").contains("node1, node2, node3").hasLineCount(1);
 		Dockermod token = Dockermod.run(new LabNode("node1", node1.uri(), "wrong"), "nodes");

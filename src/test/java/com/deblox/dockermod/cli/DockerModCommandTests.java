@@ -102,7 +102,8 @@ class DockerModCommandTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			lgos web         | There is no command 'lgos': did you mean 'logs'?
-			rebal            | There is no command 'rebal': did you mean 'rebalance'?
+			rebal            | There is no command 'rebal': did you mean 'nodes rebalance'?
+			nodes drian a    | There is no command 'nodes drian': did you mean 'nodes drain'?
 			cluster jion     | There is no command 'cluster jion': did you mean 'cluster join'?
 			help docter      | There is no command 'docter': did you mean 'doctor'?
 			stop site        | There is no command 'stop': use 'docker stop'.
@@ -133,7 +134,7 @@ class DockerModCommandTests {
 		CommandResult unknown = CommandResult.at(this.node, "help", "cluster", "fly");
 		assertThat(unknown.status()).isEqualTo(2);
 		assertThat(unknown.err()).isEqualTo(
-				"There is no command 'cluster fly'. The commands are: install, remove, create, join, address, restore, invite, "
+				"There is no command 'cluster fly'. The commands of 'cluster' are: install, remove, create, join, address, restore, invite, "
 						+ "leave\n");
 	}
 

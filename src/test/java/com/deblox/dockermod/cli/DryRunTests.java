@@ -73,18 +73,18 @@ class DryRunTests {
 			update shop --image a:2 -e A=1 -e B  | 0 | would be replaced, with the image a:2; A set; B removed.
 			update shop --image a:3              | 4 | No host has the image a:3
 			update shop --image a:2 --keep-image | 1 | leave out one of the two
-			drain node1                          | 0 | node1 would take no new containers.
-			drain node1 --stop                   | 0 | shop-web-1 (a1) would stop.
-			drain node2 --move                   | 1 | node2 has the state lost
-			drain node9                          | 1 | Nothing is here
-			undrain node2                        | 0 | node2 would take new containers again.
-			register node1                       | 0 | node1 is in the pool already.
-			unregister node1                     | 0 | node1 would leave the pool
-			unregister node2                     | 0 | the cluster would forget it
-			unregister node2 --successor node1   | 0 | node1 would meet constraint:node==node2
-			unregister node9 --successor node1   | 0 | The cluster has no node node9 to forget.
-			unregister node1 --successor node1   | 1 | node1 is not lost
-			unregister node9 --successor node2   | 1 | node2 has the state lost
+			nodes drain node1                          | 0 | node1 would take no new containers.
+			nodes drain node1 --stop                   | 0 | shop-web-1 (a1) would stop.
+			nodes drain node2 --move                   | 1 | node2 has the state lost
+			nodes drain node9                          | 1 | Nothing is here
+			nodes undrain node2                        | 0 | node2 would take new containers again.
+			nodes register node1                       | 0 | node1 is in the pool already.
+			nodes unregister node1                     | 0 | node1 would leave the pool
+			nodes unregister node2                     | 0 | the cluster would forget it
+			nodes unregister node2 --successor node1   | 0 | node1 would meet constraint:node==node2
+			nodes unregister node9 --successor node1   | 0 | The cluster has no node node9 to forget.
+			nodes unregister node1 --successor node1   | 1 | node1 is not lost
+			nodes unregister node9 --successor node2   | 1 | node2 has the state lost
 			ingress add node1                    | 0 | would run a proxy on node1.
 			ingress add node9                    | 1 | Nothing is here
 			ingress trust ::1,10.0.0.1           | 0 | trust the headers of ::1, 10.0.0.1.
@@ -134,15 +134,16 @@ class DryRunTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			token create ann    | /cluster/tokens/preview             | role user and the groups dev, valid until then.
-			token renew         | /cluster/me/renew/preview           | ann would get a new token, valid until then.
-			share shop          | /cluster/shares/preview             | read the project shop of ann, valid until then.
-			backup shop --stop  | /cluster/backups/preview            | node1 would stop, and start again: shop-db-1
-			move --clean shop   | /cluster/moves/clean/preview        | node1 would delete old.
-			projects rm shop    | /cluster/projects/shop/down/preview | these containers: shop-db-1
-			drain node1 --move  | /cluster/nodes/node1/drain/preview  | node1 would take no new containers.
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					token create ann    | /cluster/tokens/preview             | role user and the groups dev, valid until then.
+					token renew         | /cluster/me/renew/preview           | ann would get a new token, valid until then.
+					share shop          | /cluster/shares/preview             | read the project shop of ann, valid until then.
+					backups create shop --stop  | /cluster/backups/preview            | node1 would stop, and start again: shop-db-1
+					move --clean shop   | /cluster/moves/clean/preview        | node1 would delete old.
+					projects rm shop    | /cluster/projects/shop/down/preview | these containers: shop-db-1
+					nodes drain node1 --move  | /cluster/nodes/node1/drain/preview  | node1 would take no new containers.
+					""")
 	void dryRunAsksOnlyForAPreviewWhichAnOlderNodeRefuses(String command, String path, String text) {
 		String[] words = (command + " --dry-run").split(" ", -1);
 		Map<String, String> env = Map.of("DOCKERMOD_NODE", this.node.url(), "DOCKERMOD_TOKEN", "old");
@@ -178,13 +179,14 @@ class DryRunTests {
 		this.node.json("/cluster/backups/preview",
 				"{\"kind\": \"volume\", \"name\": \"db\", \"errors\": [\"node2 is lost\"]}");
 		Path file = this.folder.resolve("db.tar");
-		assertThat(run("backup db --dry-run -o " + file)).isEqualTo(new CommandResult(4,
+		assertThat(run("backups create db --dry-run -o " + file)).isEqualTo(new CommandResult(4,
 				"The backup of the volume db would go to " + file + ".\n", "Warning: node2 is lost\n"));
-		assertThat(run("backup db --dry-run").out()).isEmpty();
-		assertThat(run("backup db --dry-run -o " + this.folder + "/missing/").err()).contains("No such file or folder");
+		assertThat(run("backups create db --dry-run").out()).isEmpty();
+		assertThat(run("backups create db --dry-run -o " + this.folder + "/missing/").err())
+			.contains("No such file or folder");
 		assertThat(this.folder).isEmptyDirectory();
 		Files.createFile(file);
-		assertThat(run("backup db --dry-run -o " + file).err()).contains("The file exists already");
+		assertThat(run("backups create db --dry-run -o " + file).err()).contains("The file exists already");
 	}
 
 	@Test
@@ -199,20 +201,20 @@ class DryRunTests {
 	@Test
 	void dryRunFailsWithoutTheRight() {
 		this.node.json("/cluster/me", "{\"name\": \"ann\", \"role\": \"user\"}");
-		assertThat(run("drain node1 --dry-run")).isEqualTo(
+		assertThat(run("nodes drain node1 --dry-run")).isEqualTo(
 				new CommandResult(1, "", "ann has the role user, and may not drain a node: ask an administrator\n"));
 	}
 
 	@Test
 	void drainWithStopLeavesOutTheContainerOfTheNode() {
 		containers(SHOP, SHOP.replace("a1", "a2").replace("com.docker.compose.project", "dockermod.runs-node"));
-		assertThat(run("drain node1 --stop --dry-run").out()).contains("(a1) would stop").doesNotContain("a2");
+		assertThat(run("nodes drain node1 --stop --dry-run").out()).contains("(a1) would stop").doesNotContain("a2");
 	}
 
 	@Test
 	void drainWithMoveNamesWhatWouldStay() {
 		this.node.error("/cluster/moves", 409, "{\"error\": \"No node has room\"}");
-		CommandResult result = run("drain node1 --move --dry-run");
+		CommandResult result = run("nodes drain node1 --move --dry-run");
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.out()).contains("The project shop would stay on node1: No node has room");
 		assertThat(this.node.requests).filteredOn((request) -> !request.startsWith("GET "))
@@ -226,17 +228,17 @@ class DryRunTests {
 				block("manifest.json") + block(manifest) + block("") + block(""));
 		this.node.json("/openapi", "{}");
 		this.node.json("/volumes", "{\"Volumes\": [{\"Name\": \"b\"}]}");
-		assertThat(run("restore --dry-run " + archive).err()).startsWith("The volume b exists");
-		CommandResult older = run("restore --dry-run --folders --leave b " + archive);
+		assertThat(run("backups restore --dry-run " + archive).err()).startsWith("The volume b exists");
+		CommandResult older = run("backups restore --dry-run --folders --leave b " + archive);
 		assertThat(older.status()).isZero();
 		assertThat(older.lines()).containsExactly("node1 would get these volumes: a",
 				"node1 would get these folders: /srv");
 		assertThat(older.err()).contains("only the restore itself checks");
-		assertThat(run("restore --dry-run --replace " + archive).err()).contains("lacks --replace");
+		assertThat(run("backups restore --dry-run --replace " + archive).err()).contains("lacks --replace");
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
 		this.node.json("/openapi", Files.readString(Path.of("src/main/resources/openapi.json")));
 		this.node.json("/cluster/backups/restore", "{\"dockerInstance\": \"node1\", \"volumes\": [\"a\"]}");
-		assertThat(run("restore --dry-run --leave b " + archive).lines())
+		assertThat(run("backups restore --dry-run --leave b " + archive).lines())
 			.containsExactly("node1 would get these volumes: a");
 		assertThat(this.node.requests).endsWith("POST /cluster/backups/restore?dryRun=true&leave=b");
 		// a node gives this answer only after the whole archive
@@ -244,7 +246,7 @@ class DryRunTests {
 			exchange.getRequestBody().readAllBytes();
 			FakeNode.answer(exchange, 200, "{\"checked\": false}");
 		});
-		assertThat(run("restore --dry-run " + archive + " node1").err()).startsWith("The volume b exists");
+		assertThat(run("backups restore --dry-run " + archive + " node1").err()).startsWith("The volume b exists");
 	}
 
 	private static String block(String text) {
@@ -262,7 +264,7 @@ class DryRunTests {
 
 	@ParameterizedTest
 	@CsvSource({ "update --check, container", "logs, container", "move --dry-run, project",
-			"move --detach --json, project", "backup --dry-run, project" })
+			"move --detach --json, project", "backups create --dry-run, project" })
 	void nameOfAContainerAndAProjectIsReportedUnlessTheUserChooses(String command, String taken) {
 		containers(SHOP.replace("shop-web-1", "shop"));
 		String project = "{\"kind\": \"project\", \"name\": \"shop\"}";
@@ -312,7 +314,7 @@ class DryRunTests {
 	@Test
 	void drainWithMoveThatLeavesOutDataIsPartial() {
 		this.node.json("/cluster/moves", "{\"name\": \"shop\", \"complete\": false}");
-		assertThat(run("drain node1 --move --dry-run").status()).isEqualTo(4);
+		assertThat(run("nodes drain node1 --move --dry-run").status()).isEqualTo(4);
 	}
 
 	@Test

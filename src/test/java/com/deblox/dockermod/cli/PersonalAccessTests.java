@@ -243,7 +243,7 @@ class PersonalAccessTests {
 		assertThat(run(tls, foreign, "nodes").err()).contains("comes from another cluster than the token",
 				"ask an administrator for a new token");
 		assertThat(run(plain, foreign, "context foreign").err()).contains("is no node for this token");
-		assertThat(run(plain, foreign, "authority").status()).isEqualTo(1);
+		assertThat(run(plain, foreign, "certificates cluster-ca").status()).isEqualTo(1);
 	}
 
 	@Test
@@ -263,7 +263,7 @@ class PersonalAccessTests {
 
 	@Test
 	void authorityLetsAdministratorUseTls() throws IOException {
-		Path file = Files.writeString(home.resolve("ca.pem"), output(ADMIN, "authority"));
+		Path file = Files.writeString(home.resolve("ca.pem"), output(ADMIN, "certificates cluster-ca"));
 		assertThat(run(tls, ADMIN, "nodes").err()).contains("--cacert", "dockermod certificates cluster-ca");
 		assertThat(run(tls, ADMIN, "nodes --cacert " + file).out()).contains("node1");
 	}

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Each released spelling keeps its meaning, and a newer one does the same. */
+/** What users can type for a command, and what they are told if there is none. */
 class SpellingsTests {
 
 	private final FakeNode node = new FakeNode().cluster("lab", "secret")
@@ -33,21 +33,9 @@ class SpellingsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					backup shop --stop                         | backups create shop --stop           | POST /cluster/backups?stop=true
-					backup run                                 | backups create run                   | POST /cluster/backups
-					backup ls --dry-run                        | backups create ls --dry-run          | POST /cluster/backups/preview
-					backup --verify missing.tar                | backups verify missing.tar           | missing.tar
-					restore missing.tar                        | backups restore missing.tar          | missing.tar
-					ingress add-certificate LICENSE LICENSE    | certificates add LICENSE LICENSE     | has your certificate for a.test
-					ingress remove-certificate a.test --force  | certificates rm a.test --force       | Your certificate for a.test is removed.
-					domains renew a.test                       | certificates renew a.test            | asks for a new certificate for a.test.
-					domains authority                          | certificates domains-ca              | of domains
-					authority                                  | certificates cluster-ca              | BEGIN CERTIFICATE
-					drain a                                    | nodes drain a                        | POST /cluster/nodes/a/drain
-					undrain a                                  | node undrain a                       | a takes new containers again.
-					register a                                 | nodes register a                     | a is in the pool.
-					unregister a                               | nodes unregister a                   | /cluster/nodes/a
-					rebalance                                  | nodes rebalance                      | POST /cluster/rebalance
+					backups create --verify missing.tar        | backups verify missing.tar           | missing.tar
+					certificates remove a.test --force         | certificates rm a.test --force       | Your certificate for a.test is removed.
+					nodes undrain a                            | node undrain a                       | a takes new containers again.
 					rollback --list shop                       | history -p shop                      | NUMBER
 					rollback --list -q shop                    | history ls -q --project shop         | 7
 					rollback --show 7 shop                     | history 7 -p shop                    | Deploy 7 by ann
@@ -67,16 +55,56 @@ class SpellingsTests {
 					audit                                      | audit ls                             | GET /cluster/audit
 					backups --directory /nonexistent           | backups ls --directory /nonexistent  | backups setup
 					""")
-	void bothSpellingsAskAndPrintTheSame(String released, String newer, String meaning) {
-		CommandResult expected = run(released);
+	void bothSpellingsAskAndPrintTheSame(String one, String other, String meaning) {
+		CommandResult expected = run(one);
 		List<String> requests = List.copyOf(this.node.requests);
 		assertThat(requests + expected.out() + expected.err()).contains(meaning).doesNotContain("--help");
 		this.node.requests.clear();
-		assertThat(run(newer)).isEqualTo(expected);
+		assertThat(run(other)).isEqualTo(expected);
 		// where ls can be a project, the command names the cluster and looks for it
 		this.node.requests.removeIf(
 				(request) -> request.matches("GET /cluster/(containers.*|authority)") && !requests.contains(request));
 		assertThat(this.node.requests).isEqualTo(requests);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			backups create run                | POST /cluster/backups
+			backups create ls --dry-run       | POST /cluster/backups/preview
+			certificates add LICENSE LICENSE  | has your certificate for a.test
+			certificates renew a.test         | asks for a new certificate for a.test.
+			certificates domains-ca           | of domains
+			certificates cluster-ca           | BEGIN CERTIFICATE
+			nodes register a                  | a is in the pool.
+			""")
+	void memberOfAFamilyGetsItsArguments(String command, String meaning) {
+		CommandResult result = run(command);
+		assertThat(this.node.requests + result.out() + result.err()).contains(meaning);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			backup shop --stop                         | backups
+			backup run                                 | backups
+			backup deploy                              | backups
+			restore shop.tar --replace                 | backups restore
+			drain a --move                             | nodes drain
+			undrain a                                  | nodes undrain
+			rebalance                                  | nodes rebalance
+			register a                                 | nodes register
+			unregister a                               | nodes unregister
+			authority                                  | certificates cluster-ca
+			domains renew a.test                       | certificates renew
+			domains authority                          | certificates domains-ca
+			ingress add-certificate LICENSE LICENSE    | certificates add
+			ingress remove-certificate a.test --force  | certificates remove
+			""")
+	void commandOutsideItsFamilySendsNothingAndSuggestsTheRightOne(String command, String meant) {
+		CommandResult result = run(command);
+		assertThat(result.status()).isEqualTo(ExitStatus.USAGE);
+		assertThat(result.out()).isEmpty();
+		assertThat(result.err()).startsWith("There is no command").contains("did you mean", "'" + meant + "'");
+		assertThat(this.node.requests).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -100,10 +128,7 @@ class SpellingsTests {
 		assertThat(run("help").lines()).filteredOn((line) -> line.matches(" {2}[a-z]+ {2,}[A-Z].*"))
 			.map((line) -> line.strip().split(" ", -1)[0])
 			.startsWith("deploy", "status", "logs")
-			.doesNotContain("backup", "restore", "drain", "authority")
 			.hasSizeLessThan(39);
-		assertThat(run("help ingress").out()).doesNotContain("add-certificate");
-		assertThat(run("help drain").out()).contains("'dockermod nodes drain' is the same command.");
 	}
 
 	private CommandResult run(String command) {

@@ -21,8 +21,6 @@ class SubcommandsTests {
 
 	private static final String TRAITS = """
 			audit: ls
-			authority:
-			backup: change unless --dry-run --verify
 			backups create: change unless --dry-run --verify
 			backups disable: change unless --dry-run
 			backups restore: change unless --dry-run
@@ -52,15 +50,12 @@ class SubcommandsTests {
 			context:
 			deploy: change unless --dry-run
 			doctor:
-			domains authority:
 			domains grant: change unless --dry-run
 			domains grants:
 			domains logs:
-			domains renew: change unless --dry-run
 			domains revoke: change unless --dry-run
 			domains: ls
 			download:
-			drain: change unless --dry-run
 			events:
 			failover: change with --force --forget
 			git check: change unless --dry-run
@@ -71,10 +66,8 @@ class SubcommandsTests {
 			git: ls
 			help:
 			history: ls
-			ingress add-certificate: change unless --dry-run
 			ingress add-middleware: change unless --dry-run
 			ingress add: change unless --dry-run
-			ingress remove-certificate: change unless --dry-run
 			ingress remove-middleware: change unless --dry-run
 			ingress remove: change unless --dry-run
 			ingress trust: change unless --dry-run
@@ -99,14 +92,11 @@ class SubcommandsTests {
 			projects remove: change unless --dry-run
 			projects:
 			ps: ls
-			rebalance: change unless --dry-run
-			register: change unless --dry-run
 			registry list:
 			registry login: change unless --dry-run
 			registry logout: change unless --dry-run
 			registry:
 			restart: change unless --dry-run
-			restore: change unless --dry-run
 			rollback: change unless --dry-run --list --show
 			run: change unless --dry-run
 			secret export:
@@ -121,8 +111,6 @@ class SubcommandsTests {
 			token renew: change unless --dry-run
 			token revoke: change unless --dry-run
 			token:
-			undrain: change unless --dry-run
-			unregister: change unless --dry-run
 			update: change unless --check --dry-run
 			version:
 			""";

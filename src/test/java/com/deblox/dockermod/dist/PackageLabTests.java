@@ -83,7 +83,7 @@ class PackageLabTests {
 		assertThat(this.host.run("zcat /usr/share/man/man1/dockermod.1.gz")).contains(".SS \"dockermod nodes drain\"");
 		assertThat(this.host.run("""
 				source /usr/share/bash-completion/completions/dockermod
-				COMP_LINE='dockermod drain ' COMP_POINT=16
+				COMP_LINE='dockermod nodes drain ' COMP_POINT=22
 				_complete_dockermod
 				echo "${COMPREPLY[@]}"; complete -p dockermod""").lines()).containsExactly("debian1",
 				"complete -F _complete_dockermod dockermod");

@@ -29,7 +29,7 @@ class LaptopLabTests extends LabTests {
 	private static final String CHECKS = """
 			says() { local text; text=$("${@:2}" 2>&1) || true; echo "$text"; [[ $text == *$1* ]]; }
 			says 'Cluster: staging at ssh*is for the cluster production' dockermod deploy --env-file production.env --force
-			says 'Cluster: production*staging*is another cluster' dockermod --node ssh://root@production-a undrain node2
+			says 'Cluster: production*staging*is another cluster' dockermod --node ssh://root@production-a nodes undrain node2
 			mkdir ~/built && cd ~/built
 			echo 'FROM busybox' >Dockerfile
 			echo 'services: {web: {build: ., command: sleep 600, stop_signal: KILL}}' >compose.yaml

@@ -201,7 +201,7 @@ public final class MoveLab {
 	 * removal, and an earlier test can have replaced the host's disk sooner.
 	 */
 	public static void forgetLostProjects() {
-		Pattern.compile("'dockermod (backup --forget [^']+)'")
+		Pattern.compile("'dockermod (backups create --forget [^']+)'")
 			.matcher(LabTests.node1.send("GET", "/cluster/backups").text())
 			.results()
 			.map((advice) -> Dockermod.run(LabTests.node1, advice.group(1).split(" ", -1)))

@@ -145,7 +145,8 @@ final class Life {
 	}
 
 	private Dockermod backUp() throws IOException, InterruptedException {
-		return dockermod("backup", "--project", this.cluster.name(), "--stop", "-o", this.archive.toString());
+		return dockermod("backups", "create", "--project", this.cluster.name(), "--stop", "-o",
+				this.archive.toString());
 	}
 
 	private Dockermod restore() throws IOException, InterruptedException {
@@ -161,7 +162,7 @@ final class Life {
 		MoveLab.onDaemon("node1", "volume prune --force");
 		FileSystemUtils.deleteRecursively(this.cluster.folder());
 		this.isStored = true;
-		Dockermod restored = dockermod("restore", this.archive.toString(), "node3", "--start");
+		Dockermod restored = dockermod("backups", "restore", this.archive.toString(), "node3", "--start");
 		if (!this.cluster.running().isEmpty()) {
 			Docker commands = this.cluster.runCommands();
 			return new Dockermod(Math.max(restored.status(), commands.exit()), restored.out(),

@@ -13,12 +13,12 @@ enum LifeStep {
 	/** The counterpart is {@code compose up -d} with the new image. */
 	UPDATE,
 
-	/** The counterpart of {@code backup --stop} is a stop and a start. */
+	/** The counterpart of {@code backups create --stop} is a stop and a start. */
 	BACKUP,
 
 	/**
-	 * The project and its data are deleted, and {@code restore --start} brings them back
-	 * on another host. The counterpart is new containers with the old data.
+	 * The project and its data are deleted, and {@code backups restore --start} brings
+	 * them back on another host. The counterpart is new containers with the old data.
 	 */
 	RESTORE,
 

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod certificates cluster-ca}: prints the certificate of the cluster's
  * certificate authority (CA).
  */
-@Command(name = "authority",
+@Command(name = "cluster-ca",
 		description = "Prints the certificate of the cluster's certificate authority (CA), for --cacert, curl and browsers. "
 				+ "With it, they trust port 2376 of all nodes.",
 		footer = { "",

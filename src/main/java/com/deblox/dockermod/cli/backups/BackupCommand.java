@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod backups create}: writes the data of a project, a container or a volume
  * as a tar archive.
  */
-@Command(name = "backup",
+@Command(name = "create",
 		description = "Writes the volumes and folders of a compose project or a container, or one volume, as a tar archive.",
 		exitCodeList = { "0:success",
 				"1:the node refused the command, the archive could not be written, or --verify found damage",

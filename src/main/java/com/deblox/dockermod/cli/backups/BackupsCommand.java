@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -57,15 +56,14 @@ public final class BackupsCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		// released templates call the trial Try
-		Listing listing = this.output.listing(false, "ID", Stream.concat(COLUMNS.stream(), Stream.of("Try")).toList());
+		Listing listing = this.output.listing(false, "ID", COLUMNS);
 		repository(settings()).backups()
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
 			.forEach((one) -> listing.row(one.subject().kind(), one.subject().fullName(),
 					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"), trialOf(one),
-					TextFormat.memory(one.size()), one.shortId(), one.isHourly() ? "hourly" : "nightly", trialOf(one)));
-		listing.print(COLUMNS, this.parent.out());
+					TextFormat.memory(one.size()), one.shortId(), one.isHourly() ? "hourly" : "nightly"));
+		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;
 	}
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
@@ -169,9 +168,7 @@ public final class FailoverCommand implements Callable<Integer> {
 		if (this.name != null && new ProjectNames(this.parent).meansList(this.name)) {
 			this.name = null;
 		}
-		// released templates call the policy Promise
-		Listing listing = this.output.listing(this.json, "Name",
-				Stream.concat(COLUMNS.stream(), Stream.of("Promise")).toList());
+		Listing listing = this.output.listing(this.json, "Name", COLUMNS);
 		JsonNode response = find();
 		JsonNode containers = response.path("containers");
 		if (this.json) {
@@ -192,10 +189,9 @@ public final class FailoverCommand implements Callable<Integer> {
 			listing.row(text(container, "name"), text(container, "dockerInstance"), text(container, "policy"),
 					container.has("waiting") ? "waits: " + text(container, "waiting")
 							: container.path("state").asString("-"),
-					witnesses.isEmpty() ? "-" : String.join(",", witnesses), moved(moves.path(moves.size() - 1), now),
-					text(container, "policy"));
+					witnesses.isEmpty() ? "-" : String.join(",", witnesses), moved(moves.path(moves.size() - 1), now));
 		}
-		listing.print(COLUMNS, this.parent.out());
+		listing.print(this.parent.out());
 	}
 
 	private void printMoves(JsonNode moves) {

@@ -187,7 +187,8 @@ public final class CertificatesCommand implements Runnable {
 	}
 
 	/** {@code dockermod certificates domains-ca}. */
-	@Command(description = "Prints the certificate of the CA that signs private names, such as wiki.internal.")
+	@Command(
+			description = "Prints the certificate of the certificate authority (CA) that signs private names, such as wiki.internal.")
 	public static final class Authority implements Callable<Integer> {
 
 		private final Invocation parent;

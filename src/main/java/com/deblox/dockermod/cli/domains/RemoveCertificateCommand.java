@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod certificates remove}: removes an added certificate once its sites have
  * others.
  */
-@Command(name = "remove-certificate",
+@Command(name = "remove", aliases = "rm",
 		description = "Gets other certificates for the sites of one that you have added or ordered, and then removes it with the variables of its order. If an order fails, it stays.")
 public final class RemoveCertificateCommand implements Callable<Integer> {
 

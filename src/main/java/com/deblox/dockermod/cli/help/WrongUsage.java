@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.settings.EditDistance;
 import picocli.CommandLine;
@@ -14,8 +17,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * Explains a wrong command or option, and suggests the one that the user probably meant.
+ *
+ * @param commands creates the main command with all others
  */
-public final class WrongUsage {
+public record WrongUsage(Supplier<CommandLine> commands) {
 
 	/**
 	 * The commands of docker that work on the cluster, and that this one leaves to it.
@@ -29,11 +34,18 @@ public final class WrongUsage {
 	private static final Map<String, String> COMPOSE = Map.of("up", "deploy", "down", "projects down", "ls",
 			"projects ls");
 
-	private WrongUsage() {
-	}
+	/** More suggestions would be guesses. */
+	private static final int MOST_SUGGESTIONS = 3;
 
-	public static String explain(ParameterException ex) {
+	public String explain(ParameterException ex) {
 		CommandLine line = ex.getCommandLine();
+		// an argument of an unknown command can be the name of another one
+		for (CommandLine parent = line.getParent(); parent != null; parent = parent.getParent()) {
+			List<String> skipped = parent.getUnmatchedArguments();
+			if (!skipped.isEmpty() && !skipped.getFirst().startsWith("-")) {
+				return unknownCommand(skipped.getFirst(), parent);
+			}
+		}
 		String suggestion = "";
 		if (ex instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
 			String word = unmatched.getUnmatched().getFirst();
@@ -50,7 +62,7 @@ public final class WrongUsage {
 				+ " --help' describes the options";
 	}
 
-	public static String unknownCommand(String word, CommandLine parent) {
+	public String unknownCommand(String word, CommandLine parent) {
 		String start = (parent.getCommandSpec().qualifiedName() + " ").substring("dockermod ".length());
 		String problem = "There is no command '" + start + word + "'";
 		boolean isRoot = start.isEmpty();
@@ -60,18 +72,51 @@ public final class WrongUsage {
 		if (isRoot && COMPOSE.containsKey(word)) {
 			return problem + ": use 'dockermod " + COMPOSE.get(word) + "'";
 		}
-		Optional<String> nearest = nearest(word, parent.getSubcommands().keySet());
-		if (nearest.isPresent()) {
-			return problem + ": did you mean '" + start + nearest.get() + "'?";
+		List<CommandHelp> all = below(new CommandHelp(this.commands.get().getCommandSpec())).toList();
+		List<String> namesakes = pathsOf(all, (command) -> command.spec().name().equals(word));
+		Optional<String> sibling = nearest(word, parent.getSubcommands().keySet());
+		if (sibling.isPresent() && (namesakes.isEmpty() || !isRoot)) {
+			return problem + suggest(List.of(start + sibling.get()));
 		}
+		List<String> others = Stream
+			.of(namesakes, pathsOf(all, (command) -> resembles(word, command)),
+					pathsOf(all, (command) -> List.of(command.description().split("\\W+", -1)).contains(word)))
+			.filter((paths) -> !paths.isEmpty())
+			.findFirst()
+			.orElse(List.of());
 		if (isRoot) {
-			return problem + ": 'dockermod help' lists the commands";
+			return problem + (others.isEmpty() ? ": 'dockermod help' lists the commands" : suggest(others));
 		}
 		List<String> names = new CommandHelp(parent.getCommandSpec()).subcommands()
 			.stream()
 			.map((command) -> command.spec().name())
 			.toList();
-		return problem + (names.isEmpty() ? "" : ". The commands are: " + String.join(", ", names));
+		return problem + (others.isEmpty() ? "." : suggest(others))
+				+ (names.isEmpty() ? "" : " The commands of '" + start.strip() + "' are: " + String.join(", ", names));
+	}
+
+	private static String suggest(List<String> paths) {
+		return ": did you mean '" + String.join("' or '", paths) + "'?";
+	}
+
+	private static Stream<CommandHelp> below(CommandHelp parent) {
+		return parent.subcommands().stream().flatMap((command) -> Stream.concat(Stream.of(command), below(command)));
+	}
+
+	/** Returns none if too many fit. */
+	private static List<String> pathsOf(List<CommandHelp> all, Predicate<CommandHelp> fits) {
+		List<String> paths = all.stream().filter(fits).map(WrongUsage::pathOf).toList();
+		return (paths.size() <= MOST_SUGGESTIONS) ? paths : List.of();
+	}
+
+	private static String pathOf(CommandHelp command) {
+		return command.spec().qualifiedName().substring("dockermod ".length());
+	}
+
+	/** Whether each part of a word is near a word of a command, in any order. */
+	private static boolean resembles(String word, CommandHelp command) {
+		List<String> words = List.of(pathOf(command).split("[ -]", -1));
+		return Stream.of(word.split("-", -1)).allMatch((part) -> nearest(part, words).isPresent());
 	}
 
 	/** With two typos, a short word would resemble any other short one. */

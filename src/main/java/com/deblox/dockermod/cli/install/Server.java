@@ -164,12 +164,9 @@ public final class Server {
 		return CliJson.printableCopy(report);
 	}
 
-	/**
-	 * Returns the certificates of its cluster's CA, in the words that older versions
-	 * know.
-	 */
+	/** Returns the certificates of its cluster's CA. */
 	String authority() {
-		return run("read the cluster's CA", List.of("node", "authority"));
+		return run("read the cluster's CA", List.of("node", "certificates", "cluster-ca"));
 	}
 
 	/** Returns the nodes that its node knows, which is one on a new host. */

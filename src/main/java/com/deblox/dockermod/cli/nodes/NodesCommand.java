@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -18,9 +17,12 @@ import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -37,6 +39,10 @@ public final class NodesCommand implements Callable<Integer> {
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
 
+	@Spec
+	@SuppressWarnings("NullAway.Init")
+	private CommandSpec spec;
+
 	@Parameters(arity = "0..*", paramLabel = "ls", description = "Optional, as in 'docker node ls'")
 	private List<String> words = new ArrayList<>();
 
@@ -49,10 +55,7 @@ public final class NodesCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		if (!List.of("", "ls", "list").contains(String.join(" ", this.words))) {
-			throw new CommandException(ExitStatus.USAGE,
-					"There is no command 'node " + String.join(" ", this.words)
-							+ "': 'dockermod node ls' lists the nodes, 'dockermod nodes drain NODE' empties one, and "
-							+ "'dockermod nodes unregister NODE' removes one");
+			throw new UnmatchedArgumentException(this.spec.commandLine(), this.words);
 		}
 		Listing listing = this.output.listing(this.json, "Name", FIELDS);
 		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "nodes"));

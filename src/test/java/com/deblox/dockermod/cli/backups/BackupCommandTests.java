@@ -60,7 +60,7 @@ class BackupCommandTests {
 
 	@Test
 	void backupWritesOnlyTheArchiveToStandardOutput() {
-		assertThat(CommandResult.at(this.node, "backup", "--volume", "db", "--live", "--from", "node1"))
+		assertThat(CommandResult.at(this.node, "backups", "create", "--volume", "db", "--live", "--from", "node1"))
 			.isEqualTo(new CommandResult(0, ARCHIVE, ""));
 		assertThat(this.node.requests).containsExactly("POST /cluster/backups?live=true",
 				"POST /cluster/backups/result");
@@ -70,8 +70,8 @@ class BackupCommandTests {
 	@Test
 	void backupAndRestoreRefuseATerminal() {
 		Map<String, String> env = Map.of("DOCKERMOD_NODE", this.node.url());
-		assertThat(CommandResult.with(env, true, "backup", "shop").status()).isEqualTo(2);
-		assertThat(CommandResult.with(env, true, "restore", "-").status()).isEqualTo(2);
+		assertThat(CommandResult.with(env, true, "backups", "create", "shop").status()).isEqualTo(2);
+		assertThat(CommandResult.with(env, true, "backups", "restore", "-").status()).isEqualTo(2);
 		assertThat(this.node.requests).isEmpty();
 	}
 
@@ -82,7 +82,7 @@ class BackupCommandTests {
 			ByteArrayOutputStream out = new ByteArrayOutputStream();
 			new DockerModCommand(new CliEnvironment(Map.of("DOCKERMOD_NODE", this.node.url()),
 					InputStream.nullInputStream(), out, out, false, target.resolve("no.sock"), Clock.systemUTC()))
-				.run("backup", "node1/web", "-o", "C:\\My Backups\\web.tar");
+				.run("backups", "create", "node1/web", "-o", "C:\\My Backups\\web.tar");
 			assertThat(out.toString(StandardCharsets.UTF_8)).contains("is in C:\\My Backups\\web.tar");
 			assertThat(Files.readString(target.resolve("web.tar"))).isEqualTo(ARCHIVE);
 			assertThat(target).isDirectoryNotContaining((file) -> !file.endsWith("web.tar"));
@@ -92,7 +92,7 @@ class BackupCommandTests {
 	@Test
 	void backupIntoAFolderWritesOnePrivateFile() throws IOException {
 		Path file = this.folder.resolve("node1_web-20261128T031000Z.tar");
-		assertThat(CommandResult.at(this.node, "backup", "node1/web", "-o", this.folder.toString()))
+		assertThat(CommandResult.at(this.node, "backups", "create", "node1/web", "-o", this.folder.toString()))
 			.isEqualTo(new CommandResult(0, "The backup of node1/web is in " + file + " (103 KiB).\n", ""));
 		assertThat(this.folder.toFile().list()).hasSize(1);
 		assertThat(Files.readString(file)).isEqualTo(ARCHIVE);
@@ -120,7 +120,7 @@ class BackupCommandTests {
 				.contains("bad");
 			answer(exchange, exchange.getRequestMethod().equals("GET") ? subjects : isBad ? VOLUME : ARCHIVE);
 		});
-		CommandResult result = CommandResult.at(this.node, "backup", "--all", "-o", this.folder + "/new");
+		CommandResult result = CommandResult.at(this.node, "backups", "create", "--all", "-o", this.folder + "/new");
 		assertThat(result.status()).isEqualTo(4);
 		assertThat(result.err()).contains("The backup of bad broke off", "node3 is lost");
 		assertThat(result.out()).containsPattern("bad +failed")
@@ -142,7 +142,8 @@ class BackupCommandTests {
 
 	@Test
 	void backupWhenTheFolderIsMissingFails() {
-		CommandResult result = CommandResult.at(this.node, "backup", "shop", "-o", this.folder + "/missing/");
+		CommandResult result = CommandResult.at(this.node, "backups", "create", "shop", "-o",
+				this.folder + "/missing/");
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.err()).contains("No such file or folder");
 		assertThat(this.folder).isEmptyDirectory();
@@ -209,7 +210,7 @@ class BackupCommandTests {
 		assertThat(result.status()).isEqualTo(3);
 		assertThat(result.err()).contains("broke off, so there is no file");
 		assertThat(this.folder).isEmptyDirectory();
-		assertThat(CommandResult.at(this.node, "backup", "shop").status()).isEqualTo(3);
+		assertThat(CommandResult.at(this.node, "backups", "create", "shop").status()).isEqualTo(3);
 	}
 
 	@Test
@@ -217,8 +218,9 @@ class BackupCommandTests {
 		Files.writeString(file(), ARCHIVE);
 		CommandResult expected = new CommandResult(0, "node2 has these volumes now: db, files\n",
 				"Warning: No folders\n");
-		assertThat(CommandResult.at(this.node, "restore", file().toString(), "node2")).isEqualTo(expected);
-		assertThat(CommandResult.withInput(ARCHIVE, Map.of("DOCKERMOD_NODE", this.node.url()), false, "restore", "-"))
+		assertThat(CommandResult.at(this.node, "backups", "restore", file().toString(), "node2")).isEqualTo(expected);
+		assertThat(CommandResult.withInput(ARCHIVE, Map.of("DOCKERMOD_NODE", this.node.url()), false, "backups",
+				"restore", "-"))
 			.isEqualTo(expected);
 		assertThat(this.bodies).containsExactly(ARCHIVE, ARCHIVE);
 		assertThat(this.node.requests).containsExactly("POST /cluster/backups/restore?node=node2",
@@ -227,9 +229,9 @@ class BackupCommandTests {
 
 	@Test
 	void restoreWhenTheFileCannotBeReadSaysSo() {
-		assertThat(CommandResult.at(this.node, "restore", file().toString()).err())
+		assertThat(CommandResult.at(this.node, "backups", "restore", file().toString()).err())
 			.startsWith(file() + " cannot be read (No such file or folder)");
-		CommandResult result = CommandResult.at(this.node, "restore", this.folder.toString());
+		CommandResult result = CommandResult.at(this.node, "backups", "restore", this.folder.toString());
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.err()).startsWith(this.folder + " cannot be read");
 	}
@@ -238,7 +240,7 @@ class BackupCommandTests {
 	void restoreWhenRefusedBeforeTheEndPrintsTheReason() throws IOException {
 		Files.write(file(), new byte[16 << 20]);
 		this.node.error("/cluster/backups/restore", 409, "{\"error\": \"node1 has the volume db\"}");
-		assertThat(CommandResult.at(this.node, "restore", file().toString()))
+		assertThat(CommandResult.at(this.node, "backups", "restore", file().toString()))
 			.isEqualTo(new CommandResult(1, "", "node1 has the volume db\n"));
 	}
 
@@ -252,7 +254,7 @@ class BackupCommandTests {
 		assertThat(damaged.status()).isEqualTo(1);
 		assertThat(damaged.err()).startsWith("The archive is damaged, because volumes/db/b does not match");
 		assertThat(this.node.requests).isEmpty();
-		assertThat(CommandResult.at(this.node, "restore", file().toString())).isEqualTo(damaged);
+		assertThat(CommandResult.at(this.node, "backups", "restore", file().toString())).isEqualTo(damaged);
 		assertThat(this.bodies).isEmpty();
 	}
 
@@ -270,11 +272,11 @@ class BackupCommandTests {
 	}
 
 	private CommandResult verify() {
-		return CommandResult.at(this.node, "backup", "--verify", file().toString());
+		return CommandResult.at(this.node, "backups", "create", "--verify", file().toString());
 	}
 
 	private CommandResult backup() {
-		return CommandResult.at(this.node, "backup", "shop", "-o", file().toString());
+		return CommandResult.at(this.node, "backups", "create", "shop", "-o", file().toString());
 	}
 
 	private Path file() {

@@ -46,13 +46,13 @@ final class BackupHost {
 		this.env.put("NOW", this.now.toString());
 		InstantSource time = () -> this.now;
 		CommandResult result = CommandResult.with(this.env, time.withZone(ZoneOffset.UTC),
-				(words.startsWith("restore") ? words : words + " --directory " + this.home).split(" ", -1));
+				(words.startsWith("backups restore") ? words : words + " --directory " + this.home).split(" ", -1));
 		assertThat(result.status()).as("%s: %s", words, result).isEqualTo(status);
 		return result.out() + result.err();
 	}
 
 	List<String> backups() {
-		return run(0, "backups --format {{.Name}},{{.Result}},{{.Try}}").lines().toList();
+		return run(0, "backups --format {{.Name}},{{.Result}},{{.Trial}}").lines().toList();
 	}
 
 	List<String> resticCalls() throws IOException {

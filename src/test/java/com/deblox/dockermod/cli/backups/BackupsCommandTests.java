@@ -165,7 +165,7 @@ class BackupsCommandTests {
 		}
 		serve(archive("{\"format\": 1}"));
 		run(0, "backups run --keep-weeks 0 --try");
-		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Try}}")).matches("2021\\S+=worked\n\\S+=verified\n");
+		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Trial}}")).matches("2021\\S+=worked\n\\S+=verified\n");
 	}
 
 	@Test

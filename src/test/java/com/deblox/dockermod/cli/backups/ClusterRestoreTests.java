@@ -132,8 +132,8 @@ class ClusterRestoreTests {
 		assertThat(this.host.run(0, RESTORE)).contains(advice).containsOnlyOnce("(not the newest)");
 		assertAllIsBack();
 		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
-		assertThat(this.host.run(0, "restore shop new --at latest")).contains(advice);
-		assertThat(this.host.run(0, "restore shop new --at " + id)).doesNotContain("newest");
+		assertThat(this.host.run(0, "backups restore shop new --at latest")).contains(advice);
+		assertThat(this.host.run(0, "backups restore shop new --at " + id)).doesNotContain("newest");
 		assertThat(this.cluster.projects).containsEntry("shop", "newer orders");
 	}
 

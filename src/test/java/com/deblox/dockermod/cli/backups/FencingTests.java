@@ -231,7 +231,7 @@ class FencingTests {
 		this.cluster.node.json("/cluster/backups/restore", "{\"complete\": true, \"started\": true}");
 		this.cluster.node.json("/openapi", "{\"paths\": {\"/cluster/backups/restore\": {\"name\": \"dryRun\"}}}");
 		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
-		run(this.cluster, 0, "restore shop --at latest --replace");
+		run(this.cluster, 0, "backups restore shop --at latest --replace");
 	}
 
 	private void assertRestores(Map<String, String> projects, String secret) {

@@ -153,7 +153,7 @@ class HourlyRunTests {
 	}
 
 	private List<String> runsOf(String project) {
-		return this.host.run(0, "backups -p " + project + " --format {{.Run}},{{.Try}}").lines().toList();
+		return this.host.run(0, "backups -p " + project + " --format {{.Run}},{{.Trial}}").lines().toList();
 	}
 
 }

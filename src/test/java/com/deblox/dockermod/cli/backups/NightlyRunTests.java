@@ -170,7 +170,8 @@ class NightlyRunTests {
 		assertThat(this.cluster.steps).contains("confirm shop");
 		assertThat(this.cluster.nights).singleElement().asString().startsWith("shop is saved, but");
 		assertThat(this.host.run(0, "backups run --unless-done")).contains("has just saved everything");
-		CommandResult single = CommandResult.at(this.cluster.node, "backup", "shop", "-o", this.home + "/shop.tar");
+		CommandResult single = CommandResult.at(this.cluster.node, "backups", "create", "shop", "-o",
+				this.home + "/shop.tar");
 		assertThat(single.status()).isEqualTo(4);
 		assertThat(single.err()).contains("db is down.");
 	}

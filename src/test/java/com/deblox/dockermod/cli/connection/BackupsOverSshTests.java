@@ -105,8 +105,8 @@ class BackupsOverSshTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "backups", "backups run --try", "backups secret shop KEY", "restore shop --at latest",
-			"backups restore shop --at=latest --load db=it's\\\"$HOME;*" })
+	@ValueSource(strings = { "backups", "backups run --try", "backups secret shop KEY",
+			"backups restore shop --at latest", "backups restore shop --at=latest --load db=it's\\\"$HOME;*" })
 	void commandRunsOnALivingServerThatHasTheRepository(String words) throws IOException {
 		create("a/off", "c/nightly.env");
 		assertThat(this.laptop.succeed("--context shop " + words)).endsWith("Server: admin@c\nnote\n");

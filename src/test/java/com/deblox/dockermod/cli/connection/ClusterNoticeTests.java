@@ -55,10 +55,10 @@ class ClusterNoticeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "drain a", "drain a --move", "undrain a", "unregister a", "rebalance", "update web",
-			"move shop a", "backup shop", "failover --forget web", "projects rm shop", "secret set -p shop KEY",
-			"ingress add a", "domains grant a.example ann", "token create ann", "share shop",
-			"registry logout a.example" })
+	@ValueSource(strings = { "nodes drain a", "nodes drain a --move", "nodes undrain a", "nodes unregister a",
+			"nodes rebalance", "update web", "move shop a", "backups create shop", "failover --forget web",
+			"projects rm shop", "secret set -p shop KEY", "ingress add a", "domains grant a.example ann",
+			"token create ann", "share shop", "registry logout a.example" })
 	void changeNamesItsClusterFirstAndOnce(String words) {
 		this.laptop.run(words);
 		assertThat(this.laptop.err).startsWith("Cluster: staging at " + this.staging.url() + " (context stage)\n")
@@ -66,7 +66,8 @@ class ClusterNoticeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "ps", "failover", "move --list", "update --check", "token list", "drain a --dry-run" })
+	@ValueSource(
+			strings = { "ps", "failover", "move --list", "update --check", "token list", "nodes drain a --dry-run" })
 	void readNamesNoCluster(String words) {
 		this.laptop.run(words);
 		assertThat(this.staging.requests).isNotEmpty();

@@ -125,7 +125,7 @@ class ContextsTests {
 				"$0" --context stage nodes
 				"$0" doctor || true
 				gzip -dc "$1" >backup.tar
-				"$0" backup --verify backup.tar || true
+				"$0" backups create --verify backup.tar || true
 				""", downloaded.toString(),
 				Released.files("project-backup.tar.gz").getLast().toAbsolutePath().toString())
 			.directory(folder.toFile())
@@ -136,8 +136,8 @@ class ContextsTests {
 					"JAVA_HOME", System.getProperty("java.home"), "DOCKERMOD_NODE", plain, "DOCKERMOD_TOKEN", ADMIN));
 		ProgramRun run = ProgramRun.of(shell, "", Duration.ofMinutes(4));
 		assertThat(run.succeeded()).as(run.text()).isTrue();
-		CommandResult verified = CommandResult.with(Map.of("DOCKERMOD_NODE", plain), false, "backup", "--verify",
-				folder.resolve("backup.tar").toString());
+		CommandResult verified = CommandResult.with(Map.of("DOCKERMOD_NODE", plain), false, "backups", "create",
+				"--verify", folder.resolve("backup.tar").toString());
 		assertThat(run.text())
 			.contains("DockerMod " + ProgramVersion.current(), "\nnode1 ", verified.out().replace(folder + "/", ""))
 			.doesNotContain("NoClassDefFoundError");

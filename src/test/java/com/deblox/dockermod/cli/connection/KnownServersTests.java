@@ -54,7 +54,7 @@ class KnownServersTests {
 			  *facts*) cat facts ;;
 			  *"'nodes'"*) sed -n 's/^nodes=//p' facts ;;
 			  *findings*) echo '{"findings": []}' ;;
-			  *authority*) cat ca.pem ;;
+			  *cluster-ca*) cat ca.pem ;;
 			  *"'gpasswd' '--add' 'admin' 'docker'"*) touch grouped old-login ;;
 			  *try_spread*) ! cat no-subnet 2>/dev/null ;;
 			  *listen*) echo 1 ;;

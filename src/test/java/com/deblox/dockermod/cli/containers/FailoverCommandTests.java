@@ -45,12 +45,6 @@ class FailoverCommandTests {
 	}
 
 	@Test
-	void formatKnowsThePolicyUnderItsReleasedName() {
-		assertThat(run("failover db --format {{.Policy}},{{.Promise}}").lines())
-			.containsExactly("on-node-failure,on-node-failure");
-	}
-
-	@Test
 	void restartsWithNameShowsItsHistory() {
 		assertThat(run("restarts node1/web").out()).doesNotContain("db")
 			.endsWith("2026-11-28T03:05:00Z   node2   node1   node2 was lost\n");
@@ -91,7 +85,7 @@ class FailoverCommandTests {
 				{"kind":"container","name":"a1","from":"node1","to":"node2","state":"planned","containers":["a1","a2"]}
 				{"moved":0,"failed":0,"planned":1,"spread":{"node1":5,"node2":2},"staying":{"db":"db cannot move"}}
 				""");
-		assertThat(run("rebalance --dry-run").lines()).containsExactly(
+		assertThat(run("nodes rebalance --dry-run").lines()).containsExactly(
 				"The container a1 would move from node1 to node2 (a1, a2).", "db cannot move",
 				"Moves: 1. Running containers with a policy after them: 5 on node1, 2 on node2.");
 		assertThat(this.node.requests).singleElement().asString().matches("POST /cluster/rebalance.preview=(true|1)");
@@ -101,11 +95,11 @@ class FailoverCommandTests {
 	void rebalanceFailsWithAMoveOrWithItsResponse() {
 		String refused = "{\"kind\":\"project\",\"name\":\"shop\",\"from\":\"node1\",\"state\":\"refused\",\"error\":\"no room\"}\n";
 		this.node.json("/cluster/rebalance", refused + "{\"moved\":0,\"failed\":1}");
-		CommandResult result = run("rebalance");
+		CommandResult result = run("nodes rebalance");
 		assertThat(result.out()).startsWith("The project shop stays on node1: no room");
 		assertThat(result.status()).isEqualTo(ExitStatus.FAILED);
 		this.node.json("/cluster/rebalance", refused);
-		assertThat(run("rebalance").status()).isEqualTo(ExitStatus.NO_NODE);
+		assertThat(run("nodes rebalance").status()).isEqualTo(ExitStatus.NO_NODE);
 	}
 
 }

@@ -40,11 +40,11 @@ class CompletionScriptTests {
 
 	@Test
 	void completesCommandsAndOptions() throws Exception {
-		assertThat(complete("d")).containsExactly("deploy", "domains", "doctor", "download", "drain");
+		assertThat(complete("d")).containsExactly("deploy", "domains", "doctor", "download");
 		assertThat(complete("cluster ")).containsExactly("install", "remove", "create", "join", "address", "restore",
 				"invite", "leave");
 		assertThat(complete("help cluster j")).containsExactly("join");
-		assertThat(complete("drain --t")).containsExactly("--timeout", "--token-file");
+		assertThat(complete("nodes drain --t")).containsExactly("--timeout", "--token-file");
 		assertThat(complete("token create anna --role ")).containsExactly("admin", "user", "viewer");
 		assertThat(complete("deploy --pull ")).containsExactly("always", "missing", "never");
 		assertThat(complete("ps -f state=r")).containsExactly("running", "restarting");
@@ -55,9 +55,9 @@ class CompletionScriptTests {
 	@Test
 	void completesNamesFromNode() throws Exception {
 		assumeCurl();
-		assertThat(complete("drain --stop -t 5 ")).containsExactly("node1", "node2");
+		assertThat(complete("nodes drain --stop -t 5 ")).containsExactly("node1", "node2");
 		assertThat(complete("move ")).containsExactly("shop", "web", "node1", "node2");
-		assertThat(complete("backup shop --from ")).containsExactly("node1", "node2");
+		assertThat(complete("backups create shop --from ")).containsExactly("node1", "node2");
 		assertThat(complete("rollback ")).containsExactly("shop");
 		assertThat(complete("logs -f w")).containsExactly("web");
 		assertThat(complete("logs node1/")).containsExactly("node1/web");
@@ -70,7 +70,7 @@ class CompletionScriptTests {
 		assumeCurl();
 		Path token = Files.writeString(this.folder.resolve("token"), "# a comment\nsecret\n");
 		assertThat(bash("export DOCKERMOD_NODE=http://127.0.0.1:1 DOCKERMOD_TOKEN=other",
-				"--node " + this.node.url() + " --token-file " + token + " drain "))
+				"--node " + this.node.url() + " --token-file " + token + " nodes drain "))
 			.containsExactly("node1", "node2");
 		assertThat(this.node.headers.getFirst()).containsEntry("Authorization", List.of("Bearer secret"));
 	}
@@ -78,7 +78,7 @@ class CompletionScriptTests {
 	@Test
 	void completesNothingAndPrintsNoErrorWhenNoNodeAnswers() throws Exception {
 		this.node.close();
-		assertThat(complete("drain ")).isEmpty();
+		assertThat(complete("nodes drain ")).isEmpty();
 		assertThat(complete("logs w")).isEmpty();
 	}
 

@@ -126,22 +126,25 @@ class InstallLabTests {
 				old --context production deploy
 				curl --retry 8 --retry-all-errors https://hello.example.com
 				ssh root@host-a 'dockermod backups setup /srv/backups && systemctl start dockermod-nightly'
-				""" + VISITOR + """
-				dockermod cluster install $servers
-				touch ~/upgraded && wait
-				sort ~/requests | uniq -c
-				[[ $(sort -u ~/requests) == 200 ]]
-				version=$(dpkg-deb --field ~/dockermod/target/*.deb Version)
-				[[ $(old --context production nodes --format '{{.State}} {{.Version}}' | grep -cF "up $version") == 3 ]]
-				ssh root@host-a 'systemctl is-active dockermod-nightly.timer && systemctl start dockermod-nightly'
-				results() { ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs; }
-				# The unit skips what was saved in the last 30 minutes, also by the release.
-				[[ $(results) == complete ]]
-				ssh root@host-a dockermod backups run
-				[[ $(results) == 'complete complete' ]]
-				dockermod --context production deploy
-				dockermod --context production problems
-				""")));
+				""" + VISITOR
+				+ """
+						dockermod cluster install $servers
+						touch ~/upgraded && wait
+						sort ~/requests | uniq -c
+						[[ $(sort -u ~/requests) == 200 ]]
+						version=$(dpkg-deb --field ~/dockermod/target/*.deb Version)
+						[[ $(old --context production nodes --format '{{.State}} {{.Version}}' | grep -cF "up $version") == 3 ]]
+						# The release's command can also lead the upgrade, which ends with these questions to an upgraded server.
+						old cluster install $servers
+						ssh root@host-a 'systemctl is-active dockermod-nightly.timer && systemctl start dockermod-nightly'
+						results() { ssh root@host-a "dockermod backups -p hello --format '{{.Result}}'" | xargs; }
+						# The unit skips what was saved in the last 30 minutes, also by the release.
+						[[ $(results) == complete ]]
+						ssh root@host-a dockermod backups run
+						[[ $(results) == 'complete complete' ]]
+						dockermod --context production deploy
+						dockermod --context production problems
+						""")));
 	}
 
 	@Test

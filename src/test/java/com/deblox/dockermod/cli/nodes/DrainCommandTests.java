@@ -31,17 +31,17 @@ class DrainCommandTests {
 	@Test
 	void drainWithoutStopStopsNothing() {
 		this.node.error("/cluster/nodes/node1/drain", 204, "");
-		CommandResult result = CommandResult.at(this.node, "drain", "node1");
+		CommandResult result = CommandResult.at(this.node, "nodes", "drain", "node1");
 		assertThat(result).isEqualTo(new CommandResult(0, "node1 takes no new containers.\n", ""));
 		assertThat(this.node.requests).containsExactly("POST /cluster/nodes/node1/drain");
-		assertThat(CommandResult.at(this.node, "drain", "node1", "--timeout", "5").status()).isEqualTo(2);
+		assertThat(CommandResult.at(this.node, "nodes", "drain", "node1", "--timeout", "5").status()).isEqualTo(2);
 	}
 
 	@Test
 	void drainWithStopPrintsEachContainer() {
 		this.node.json("/cluster/nodes/node1/drain",
 				STOPPING + "{\"dockerInstance\": \"node1\", \"draining\": true, \"stopped\": 1, \"failed\": 1}\n");
-		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--stop", "--timeout", "3");
+		CommandResult result = CommandResult.at(this.node, "nodes", "drain", "node1", "--stop", "--timeout", "3");
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.lines()).containsExactly("[1/2] web (0123456789ab) stopped",
 				"[2/2] db (fedcba987654) failed: it hangs", "node1 takes no new containers; stopped: 1, failed: 1.");
@@ -54,16 +54,16 @@ class DrainCommandTests {
 				{"dockerInstance": "node1", "draining": false, "stopped": 1, "failed": 0,\
 				 "error": "node1 was undrained meanwhile: the rest was not stopped"}
 				""");
-		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--stop");
+		CommandResult result = CommandResult.at(this.node, "nodes", "drain", "node1", "--stop");
 		assertThat(result).isEqualTo(new CommandResult(1, "node1 takes new containers; stopped: 1, failed: 0.\n",
 				"The drain ended early: node1 was undrained meanwhile: the rest was not stopped\n"));
-		assertThat(CommandResult.at(this.node, "drain", "node1", "--stop", "--json").status()).isEqualTo(1);
+		assertThat(CommandResult.at(this.node, "nodes", "drain", "node1", "--stop", "--json").status()).isEqualTo(1);
 	}
 
 	@Test
 	void drainWhenResponseBreaksOffFails() {
 		this.node.json("/cluster/nodes/node1/drain", STOPPING);
-		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--stop");
+		CommandResult result = CommandResult.at(this.node, "nodes", "drain", "node1", "--stop");
 		assertThat(result.status()).isEqualTo(3);
 		assertThat(result.err()).contains("broke off before all containers of node1 were stopped");
 	}
@@ -79,7 +79,7 @@ class DrainCommandTests {
 						{"id": "2", "kind": "container", "name": "db", "from": "node1", "to": "node3", "state": "undone", "error": "db ended"}
 						{"dockerInstance": "node1", "draining": true, "moved": 1, "failed": 2}
 						""");
-		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--move");
+		CommandResult result = CommandResult.at(this.node, "nodes", "drain", "node1", "--move");
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.out()).isEqualTo("""
 				The project shop moves from node1 to node2.
@@ -91,13 +91,13 @@ class DrainCommandTests {
 				node1 takes no new containers; moved: 1, failed: 2.
 				""");
 		assertThat(this.node.requests).containsExactly("POST /cluster/nodes/node1/drain?move=true");
-		assertThat(CommandResult.at(this.node, "drain", "node1", "--move", "--json").lines()).hasSize(6);
+		assertThat(CommandResult.at(this.node, "nodes", "drain", "node1", "--move", "--json").lines()).hasSize(6);
 	}
 
 	@Test
 	void drainWithMoveWhenResponseBreaksOffFails() {
 		this.node.json("/cluster/nodes/node1/drain", "{\"id\": \"1\", \"state\": \"moved\"}\n");
-		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--move");
+		CommandResult result = CommandResult.at(this.node, "nodes", "drain", "node1", "--move");
 		assertThat(result.status()).isEqualTo(3);
 		assertThat(result.err()).contains("before all containers of node1 were moved", "has begun goes on");
 	}
@@ -105,7 +105,7 @@ class DrainCommandTests {
 	@ParameterizedTest
 	@CsvSource({ "--stop", "--timeout=3" })
 	void drainWithMoveRefusesOptionsOfStop(String option) {
-		assertThat(CommandResult.at(this.node, "drain", "node1", "--move", option).status()).isEqualTo(2);
+		assertThat(CommandResult.at(this.node, "nodes", "drain", "node1", "--move", option).status()).isEqualTo(2);
 		assertThat(this.node.requests).isEmpty();
 	}
 
@@ -114,13 +114,14 @@ class DrainCommandTests {
 			"unregister,node1 is out of the pool." })
 	void nodeStateCommandsPostAndPrintResult(String word, String told) {
 		this.node.error("/cluster/nodes/node1/" + word, 204, "");
-		assertThat(CommandResult.at(this.node, word, "node1")).isEqualTo(new CommandResult(0, told + "\n", ""));
+		assertThat(CommandResult.at(this.node, "nodes", word, "node1"))
+			.isEqualTo(new CommandResult(0, told + "\n", ""));
 		this.node.error("/cluster/nodes/other/" + word, 404,
 				"{\"error\": \"No such node: other. The nodes are: node1\", \"statusCode\": 404}");
-		assertThat(CommandResult.at(this.node, word, "other"))
+		assertThat(CommandResult.at(this.node, "nodes", word, "other"))
 			.isEqualTo(new CommandResult(1, "", "No such node: other. The nodes are: node1\n"));
 		assertThat(CommandResult.at(this.node, word).status()).isEqualTo(2);
-		assertThat(CommandResult.at(this.node, word, "..").status()).isEqualTo(2);
+		assertThat(CommandResult.at(this.node, "nodes", word, "..").status()).isEqualTo(2);
 	}
 
 }

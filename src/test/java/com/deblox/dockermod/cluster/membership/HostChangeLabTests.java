@@ -29,7 +29,7 @@ class HostChangeLabTests extends LabTests {
 	void restartTheNode() {
 		breaks("stop", "node3");
 		repair();
-		assertThat(Dockermod.run(node1, "undrain", "node3").status()).isZero();
+		assertThat(Dockermod.run(node1, "nodes", "undrain", "node3").status()).isZero();
 		OverlayLab.clear();
 	}
 
@@ -59,7 +59,7 @@ class HostChangeLabTests extends LabTests {
 				networks: {default: {labels: {dockermod.placement: spread}}}
 				""".formatted(HostLab.SERVICE));
 		OverlayLab.done(lab.compose("node3", wide, "up", "-d"));
-		assertThat(Dockermod.run(node1, "drain", "node3").status()).isZero();
+		assertThat(Dockermod.run(node1, "nodes", "drain", "node3").status()).isZero();
 
 		breaks("restart", "node3", "--dockermod.node.name=third");
 		await(30).untilAsserted(() -> assertThat(Dockermod.run(node1, "nodes").out()).doesNotContain("node3")

@@ -76,7 +76,7 @@ abstract class AbstractRestoreLabTests extends LabTests {
 
 	String backUp(String project) {
 		String tar = this.folder.resolve(project + ".tar").toString();
-		dockermod(0, "backup", project, "--live", "-o", tar);
+		dockermod(0, "backups", "create", project, "--live", "-o", tar);
 		return tar;
 	}
 

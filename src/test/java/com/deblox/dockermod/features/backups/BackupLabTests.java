@@ -48,16 +48,17 @@ class BackupLabTests extends LabTests {
 		MoveLab.run("node1", "reader", "-v shop_data:/data:ro -l com.docker.compose.project=other", MoveLab.IDLE);
 		JsonNode proxy = MoveLab.inspect("node1", "shop-proxy-1").at("/State/StartedAt");
 		Path tar = shop.resolve("shop.tar");
-		assertThat(Dockermod.run(node2, "backup", "shop", "-o", tar.toString()).err()).contains("shop-db-1 runs",
-				"--stop");
+		assertThat(Dockermod.run(node2, "backups", "create", "shop", "-o", tar.toString()).err())
+			.contains("shop-db-1 runs", "--stop");
 		JsonNode started = MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt");
-		assertThat(Dockermod.run(node2, "backup", "shop", "--stop", "--dry-run", "-o", tar.toString()).out())
+		assertThat(Dockermod.run(node2, "backups", "create", "shop", "--stop", "--dry-run", "-o", tar.toString()).out())
 			.contains("node1 would save ", "shop_data", "would stop, and start again: shop-db-1")
 			.containsPattern("shop-db-1 +/photos +\\S+/photos +copied");
 		assertThat(MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt")).isEqualTo(started);
 
 		Files.createDirectory(shop.resolve("photos/cache"));
-		done(Dockermod.run(node2, "backup", "shop", "--stop", "--leave", shop + "/photos/cache", "-o", tar.toString()));
+		done(Dockermod.run(node2, "backups", "create", "shop", "--stop", "--leave", shop + "/photos/cache", "-o",
+				tar.toString()));
 		assertThat(isRunning("shop-db-1")).isTrue();
 		assertThat(MoveLab.inspect("node1", "shop-proxy-1").at("/State/StartedAt")).isEqualTo(proxy);
 		assertThat(list(tar))
@@ -71,16 +72,16 @@ class BackupLabTests extends LabTests {
 		Files.delete(this.folder.resolve("shop.env"));
 		awaitNoVolumes();
 		Files.writeString(shop.resolve("compose.yaml"), "# changed\n");
-		assertThat(Dockermod.run(node2, "restore", "--folders", saved.toString(), "node3").err())
+		assertThat(Dockermod.run(node2, "backups", "restore", "--folders", saved.toString(), "node3").err())
 			.contains("on node3 differ from the backup", shop + "/compose.yaml");
 		assertThat(MoveLab.volumes("node3")).isEmpty();
 		assertThat(this.folder.resolve("disk")).doesNotExist();
 		Files.move(shop, this.folder.resolve("damaged"));
-		done(Dockermod.run(node2, "backup", "--verify", saved.toString()));
+		done(Dockermod.run(node2, "backups", "create", "--verify", saved.toString()));
 		assertThat(restoreDamaged(saved)).contains("Nothing was restored", "shop.env does not match its checksum");
 		assertThat(MoveLab.volumes("node3")).isEmpty();
 		assertThat(shop).doesNotExist();
-		done(Dockermod.run(node2, "restore", "--folders", saved.toString(), "node3"));
+		done(Dockermod.run(node2, "backups", "restore", "--folders", saved.toString(), "node3"));
 		MoveLab.onDaemon("node3", "compose --project-directory " + shop + " up -d");
 		assertThat(MoveLab.onDaemon("node3", "exec shop-db-1 sh -c",
 				"echo $WORD $(cat /data/file /photos/file /outside/file)"))
@@ -119,7 +120,8 @@ class BackupLabTests extends LabTests {
 	private Dockermod backupInShell(Path shop, String redirection) throws Exception {
 		Path err = this.folder.resolve("err");
 		ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c",
-				"\"$0\" backup shop --stop " + redirection, Path.of("script/dockermod").toAbsolutePath().toString());
+				"\"$0\" backups create shop --stop " + redirection,
+				Path.of("script/dockermod").toAbsolutePath().toString());
 		bash.environment().put("DOCKERMOD_NODE", node2.uri());
 		bash.environment().put("DOCKERMOD_TOKEN", node2.token());
 		Process process = bash.directory(shop.toFile()).redirectError(err.toFile()).start();
@@ -137,13 +139,13 @@ class BackupLabTests extends LabTests {
 	void backupOfOneVolumeOrAfterDownSaysWhatItHas() throws IOException {
 		Path shop = startShop();
 		Path one = this.folder.resolve("one.tar");
-		done(Dockermod.run(node2, "backup", "--volume", "shop_data", "--live", "-o", one.toString()));
+		done(Dockermod.run(node2, "backups", "create", "--volume", "shop_data", "--live", "-o", one.toString()));
 		assertThat(list(one)).allMatch((name) -> name.startsWith("volumes/shop_data/")
 				|| List.of("checksums/1", "manifest.json").contains(name));
 
 		OverlayLab.done(lab.compose("node1", shop, "down"));
 		Path rest = this.folder.resolve("rest.tar");
-		Dockermod backup = Dockermod.run(node2, "backup", "shop", "-o", rest.toString());
+		Dockermod backup = Dockermod.run(node2, "backups", "create", "shop", "-o", rest.toString());
 		assertThat(backup.status()).as(backup.toString()).isEqualTo(4);
 		assertThat(backup.err()).contains("folders and external volumes are unknown", "docker compose create");
 		assertThat(list(rest)).contains("volumes/shop_data/file");
@@ -165,16 +167,18 @@ class BackupLabTests extends LabTests {
 		MoveLab.onDaemon("node1", "exec wiki-app-1 mkdir /data/cache /data/old /data/pages");
 		JsonNode started = MoveLab.inspect("node1", "photos-app-1").at("/State/StartedAt");
 		String tar = this.folder.resolve("wiki.tar").toString();
-		assertThat(Dockermod.run(node2, "backup", "wiki", "--stop", "--leave", apps + "/wiki/chache", "-o", tar).err())
+		assertThat(
+				Dockermod.run(node2, "backups", "create", "wiki", "--stop", "--leave", apps + "/wiki/chache", "-o", tar)
+					.err())
 			.contains("matches nothing in wiki");
-		done(Dockermod.run(node2, "backup", "wiki", "--stop", "--leave", apps + "/wiki/cache", "-o", tar));
+		done(Dockermod.run(node2, "backups", "create", "wiki", "--stop", "--leave", apps + "/wiki/cache", "-o", tar));
 		assertThat(MoveLab.inspect("node1", "photos-app-1").at("/State/StartedAt")).isEqualTo(started);
 
 		MoveLab.clear();
 		FileSystemUtils.deleteRecursively(apps);
-		assertThat(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/cache", tar).err())
+		assertThat(Dockermod.run(node2, "backups", "restore", "--folders", "--leave", apps + "/wiki/cache", tar).err())
 			.contains("matches nothing in the archive");
-		done(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/old", tar));
+		done(Dockermod.run(node2, "backups", "restore", "--folders", "--leave", apps + "/wiki/old", tar));
 		assertThat(apps.toFile().list()).contains("wiki", "photos.yaml", "config").doesNotContain("photos");
 		assertThat(apps.resolve("wiki").toFile().list()).containsExactly("pages");
 	}
@@ -194,7 +198,7 @@ class BackupLabTests extends LabTests {
 		OverlayLab.docker("exec wide-db-1 dd if=/dev/urandom of=/data/rows bs=100k count=33");
 		OverlayLab.docker("exec wide-cache-1 touch /cache/keys");
 		Path tar = this.folder.resolve("wide.tar");
-		done(Dockermod.run(node3, "backup", "wide", "--stop", "-o", tar.toString()));
+		done(Dockermod.run(node3, "backups", "create", "wide", "--stop", "-o", tar.toString()));
 		assertThat(list(tar)).contains("volumes/wide_data/rows")
 			.anyMatch((name) -> name.endsWith("/keys"))
 			.containsOnlyOnce("manifest.json")
@@ -203,7 +207,7 @@ class BackupLabTests extends LabTests {
 
 		OverlayLab.done(lab.compose("node1", wide, "down", "--volumes"));
 		awaitNoVolumes();
-		Dockermod restore = Dockermod.run(node1, "restore", tar.toString(), "node3");
+		Dockermod restore = Dockermod.run(node1, "backups", "restore", tar.toString(), "node3");
 		done(restore);
 		assertThat(restore.err()).contains("was anonymous, at /cache in wide-cache-1 of the service cache");
 		assertThat(MoveLab.volumes("node3")).hasSize(2).contains("wide_data");
@@ -213,7 +217,7 @@ class BackupLabTests extends LabTests {
 	void failureInTheMiddleHasItsReasonInTheArchiveAndTheAudit() throws Exception {
 		startShop();
 		try (InputStream archive = beginWithStop()) {
-			assertThat(Dockermod.run(node3, "backup", "shop", "--stop", "--dry-run").err())
+			assertThat(Dockermod.run(node3, "backups", "create", "shop", "--stop", "--dry-run").err())
 				.contains("The backup of shop");
 			OverlayLab.docker("start shop-db-1");
 			BackupTrailer end = new BackupTrailer();

@@ -21,11 +21,13 @@ class BackupNotesLabTests extends AbstractRestoreLabTests {
 		sh("wiki-db-1", "echo rows >/d/rows; dd if=/dev/zero of=/files/large bs=1M count=50");
 		MoveLab.onDaemon("node2", "exec -d wiki-db-1 sh -c",
 				"while :; do echo line >>/files/app-wal; sleep 0.01; done");
-		assertThat(dockermod(0, "backup", "wiki", "--stop", "-o", tar("first")).err())
+		assertThat(dockermod(0, "backups", "create", "wiki", "--stop", "-o", tar("first")).err())
 			.contains("changed during the backup", "/app-wal");
 		sh("wiki-db-1", "printf 'SQLite format 3' >/files/app");
-		assertThat(dockermod(4, "backup", "wiki", "--live", "-o", tar("second")).err()).contains("may not open");
-		assertThat(dockermod(0, "restore", tar("first"), "--replace").err()).contains("The backup had this note");
+		assertThat(dockermod(4, "backups", "create", "wiki", "--live", "-o", tar("second")).err())
+			.contains("may not open");
+		assertThat(dockermod(0, "backups", "restore", tar("first"), "--replace").err())
+			.contains("The backup had this note");
 	}
 
 	@Test
@@ -38,11 +40,11 @@ class BackupNotesLabTests extends AbstractRestoreLabTests {
 		Files.writeString(wiki.resolve("Dockerfile"), "FROM busybox\nENV PGDATA=/d");
 		deploy(0, "node1", wiki);
 		sh("wiki-web-1", "echo rows >/d/rows");
-		assertThat(dockermod(4, "backup", "wiki", "--live", "--dry-run").err())
+		assertThat(dockermod(4, "backups", "create", "wiki", "--live", "--dry-run").err())
 			.contains("wiki-web-1 is copied while it runs");
-		assertThat(dockermod(4, "backup", "wiki", "--stop", "-o", tar("wiki")).err()).contains("wiki-web-1",
+		assertThat(dockermod(4, "backups", "create", "wiki", "--stop", "-o", tar("wiki")).err()).contains("wiki-web-1",
 				"does not run");
-		dockermod(0, "backup", "--verify", tar("wiki"));
+		dockermod(0, "backups", "create", "--verify", tar("wiki"));
 	}
 
 	@Test
@@ -56,7 +58,8 @@ class BackupNotesLabTests extends AbstractRestoreLabTests {
 				"""));
 		breaks("kill", "node3");
 		await(60).until(() -> node1.stateOf("node3").equals("lost"));
-		assertThat(dockermod(0, "backup", "wiki", "--stop", "-o", tar("wiki")).err()).contains("node3 did not answer");
+		assertThat(dockermod(0, "backups", "create", "wiki", "--stop", "-o", tar("wiki")).err())
+			.contains("node3 did not answer");
 	}
 
 	private String tar(String name) {

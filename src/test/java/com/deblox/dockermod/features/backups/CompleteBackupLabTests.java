@@ -72,12 +72,13 @@ class CompleteBackupLabTests extends LabTests {
 			sh("unknown", "cd /d; touch attachment more/photo");
 			sh("file", "cd /d; echo SQLite format 3 >app.db; touch app.db-wal app.db-notes attachment");
 			sh("nested", "cd /d; mkdir -p 18/docker; touch 18/docker/table certs/key export");
-			assertThat(dockermod(0, "backup", "wiki", "-o", tar()).out()).contains("wiki-client-1, and all its files",
-					"wiki-nested-1 in place of volumes/wiki_nested/18/docker");
+			assertThat(dockermod(0, "backups", "create", "wiki", "-o", tar()).out()).contains(
+					"wiki-client-1, and all its files", "wiki-nested-1 in place of volumes/wiki_nested/18/docker");
 			sh("nested", "rm /d/certs/key");
 			MoveLab.clear();
 			await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
-			assertThat(dockermod(4, "restore", tar(), "--start").err()).contains("wiki-unknown-1 gets its dump on top")
+			assertThat(dockermod(4, "backups", "restore", tar(), "--start").err())
+				.contains("wiki-unknown-1 gets its dump on top")
 				.containsOnlyOnce("on top");
 			String files = "cd /d; echo $(find * -type f | sort)";
 			assertThat(sh("unknown", files)).isEqualTo("attachment loaded more/photo");
@@ -106,7 +107,7 @@ class CompleteBackupLabTests extends LabTests {
 		breaks("kill-host", "node3");
 		await(60).until(() -> node1.stateOf("node3").equals("lost"));
 		try {
-			dockermod(0, "unregister", "node3");
+			dockermod(0, "nodes", "unregister", "node3");
 			assertThat(shell("dockermod backups run 2>&1 || echo status $?"))
 				.contains("lacks wiki_data of the service db", "status 4")
 				.containsPattern("wiki +incomplete");
@@ -114,7 +115,7 @@ class CompleteBackupLabTests extends LabTests {
 			assertThat(shell("dockermod backups")).contains("burns on node3");
 			shell("dockermod backups restore wiki --at latest --replace");
 			assertThat(sh("db", "cat /data/file")).isEqualTo("rows");
-			dockermod(0, "backup", "wiki", "--live", "-o", tar() + ".2");
+			dockermod(0, "backups", "create", "wiki", "--live", "-o", tar() + ".2");
 		}
 		finally {
 			lab.run("start-host", "node3");
@@ -134,9 +135,9 @@ class CompleteBackupLabTests extends LabTests {
 				volumes: {data: {}}
 				""".formatted(outside));
 		docker("rm -f wiki-stateless-1 wiki-named-1");
-		dockermod(0, "backup", "wiki", "--live", "--dry-run");
+		dockermod(0, "backups", "create", "wiki", "--live", "--dry-run");
 		docker("rm -f wiki-folder-1 wiki-anonymous-2");
-		assertThat(dockermod(4, "backup", "wiki", "--live", "-o", tar()).err())
+		assertThat(dockermod(4, "backups", "create", "wiki", "--live", "-o", tar()).err())
 			.contains(outside + " of the service folder",
 					"anonymous volumes of the service anonymous, which has 1 of 2")
 			.doesNotContain("stateless", "service named");
@@ -157,7 +158,8 @@ class CompleteBackupLabTests extends LabTests {
 		}
 		done(lab.compose("node1", blog, "up", "-d"));
 		docker("rm -f blog-near-1 blog-far-1");
-		assertThat(dockermod(4, "backup", "blog", "--live", "--dry-run").err()).contains("/far of the service far")
+		assertThat(dockermod(4, "backups", "create", "blog", "--live", "--dry-run").err())
+			.contains("/far of the service far")
 			.doesNotContain("service near");
 	}
 
@@ -170,9 +172,9 @@ class CompleteBackupLabTests extends LabTests {
 				""".replace("IDLE", IDLE));
 		done(Person.of(node1, this.folder, "ann", "user")
 			.docker(node1, "compose", "--project-directory", wiki.toString(), "up", "-d"));
-		dockermod(0, "backup", "wiki", "--live", "--dry-run");
+		dockermod(0, "backups", "create", "wiki", "--live", "--dry-run");
 		docker("rm -f wiki-db-1");
-		assertThat(dockermod(4, "backup", "wiki", "--live", "-o", tar()).err())
+		assertThat(dockermod(4, "backups", "create", "wiki", "--live", "-o", tar()).err())
 			.contains("the service db has no container");
 	}
 

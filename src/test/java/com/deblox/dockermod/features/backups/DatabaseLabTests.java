@@ -82,7 +82,8 @@ class DatabaseLabTests extends LabTests {
 			.lines()).containsExactly("POINT(3 4)", "77", "3", "key");
 		assertThat(sh("bank-db-1", psql + "-c 'TABLE pg_replication_slots'")).isEmpty();
 		sh("bank-db-1", "ln -s /password $PGDATA/server.key");
-		assertThat(dockermod(4, "backup", "bank", "-o", tar() + ".2").err()).contains("server.key: use a dump");
+		assertThat(dockermod(4, "backups", "create", "bank", "-o", tar() + ".2").err())
+			.contains("server.key: use a dump");
 	}
 
 	@Test
@@ -129,7 +130,8 @@ class DatabaseLabTests extends LabTests {
 				    memswap_limit: 64m
 				    labels: {dockermod.backup.dump: dd if=/dev/zero bs=30M count=1, dockermod.backup.load: cat}
 				""", "");
-		assertThat(dockermod(4, "backup", "bank", "-o", tar()).err()).contains("exit code 137", "memory limit");
+		assertThat(dockermod(4, "backups", "create", "bank", "-o", tar()).err()).contains("exit code 137",
+				"memory limit");
 		sh("bank-db-1", "pidof dd");
 	}
 
@@ -171,14 +173,15 @@ class DatabaseLabTests extends LabTests {
 						+ " -umy-app bank -Ne 'SHOW TABLES; SELECT length(b) FROM big; SELECT a = b AND a > 0 FROM t'")
 			.lines()).containsExactly("big", "t", "9000000", "1");
 		sh("bank-db-1", "test ! -e /ended");
-		dockermod(0, "backup", "try", "-o", tar() + ".2");
+		dockermod(0, "backups", "create", "try", "-o", tar() + ".2");
 	}
 
 	@Test
 	void sqliteKeepsItsJournalsRowsAndItsAttachmentsInAnImageWithoutTheTool() throws IOException {
 		deploy("services: {app: {%s, volumes: ['data:/data'], labels: {dockermod.backup: 'sqlite:/data/app.db'}}}\nvolumes: {data: {}}"
 			.formatted(IDLE), "");
-		assertThat(dockermod(4, "backup", "bank", "-o", tar() + ".2").err()).contains("app.db does not exist");
+		assertThat(dockermod(4, "backups", "create", "bank", "-o", tar() + ".2").err())
+			.contains("app.db does not exist");
 		Path data = Files.createDirectory(this.folder.resolve("data"));
 		Lab.execute(List.of("sqlite3", data + "/app.db", ".dbconfig no_ckpt_on_close on",
 				"PRAGMA journal_mode = wal; CREATE TABLE t AS SELECT 'row'"));
@@ -206,33 +209,34 @@ class DatabaseLabTests extends LabTests {
 		done(Person.of(node1, this.folder, "ann", "user")
 			.docker(node1, "run", "-d", "-v", "/films", "-l", "dockermod.backup.leave=/films", "busybox", "sleep",
 					"1000"));
-		assertThat(dockermod(0, "backup", "--all", "-o", this.folder + "/all").out()).containsPattern("bank +complete")
+		assertThat(dockermod(0, "backups", "create", "--all", "-o", this.folder + "/all").out())
+			.containsPattern("bank +complete")
 			.doesNotContain("volume");
-		dockermod(0, "backup", "bank", "-o", tar());
+		dockermod(0, "backups", "create", "bank", "-o", tar());
 		assertThat(Lab.execute(List.of("tar", "-tf", tar()))).contains("compose.yaml", "bank_both")
 			.doesNotContain("film", "bank_cache");
 		dockermod(0, "projects", "remove", "bank");
 		docker("volume rm bank_both");
-		dockermod(0, "restore", tar(), "--start");
+		dockermod(0, "backups", "restore", tar(), "--start");
 		assertThat(sh("bank-app-1", "ls /media")).isEqualTo("film");
 	}
 
 	@Test
 	void projectThatWasLostWithItsHostIsMissedUntilItIsForgotten() {
 		docker("run -d -v /data -l com.docker.compose.project=bank -e constraint:node==node3 busybox sleep 1000");
-		dockermod(0, "backup", "bank", "--live", "-o", tar());
-		assertThat(dockermod(1, "backup", "--forget", "bank").err()).contains("No lost project");
+		dockermod(0, "backups", "create", "bank", "--live", "-o", tar());
+		assertThat(dockermod(1, "backups", "create", "--forget", "bank").err()).contains("No lost project");
 		MoveLab.onDaemon("node1", "volume create loose");
 		lab.run("kill-host", "node3");
 		try {
 			await(90).until(
 					() -> node1.send("GET", "/cluster/nodes/node3").json().path("state").asString("").equals("lost"));
-			dockermod(0, "unregister", "node3");
-			await(30).untilAsserted(
-					() -> assertThat(dockermod(4, "backup", "--all", "--dry-run", "-o", this.folder.toString()).err())
-						.contains("bank was lost with its host"));
-			dockermod(0, "backup", "--forget", "bank");
-			dockermod(0, "backup", "--all", "--dry-run", "-o", this.folder.toString());
+			dockermod(0, "nodes", "unregister", "node3");
+			await(30).untilAsserted(() -> assertThat(
+					dockermod(4, "backups", "create", "--all", "--dry-run", "-o", this.folder.toString()).err())
+				.contains("bank was lost with its host"));
+			dockermod(0, "backups", "create", "--forget", "bank");
+			dockermod(0, "backups", "create", "--all", "--dry-run", "-o", this.folder.toString());
 		}
 		finally {
 			lab.run("start-host", "node3");
@@ -259,8 +263,8 @@ class DatabaseLabTests extends LabTests {
 	}
 
 	private void backUpAndTry() {
-		dockermod(0, "backup", "bank", "-o", tar());
-		dockermod(0, "restore", tar(), "--as", "try");
+		dockermod(0, "backups", "create", "bank", "-o", tar());
+		dockermod(0, "backups", "restore", tar(), "--as", "try");
 	}
 
 	private String tar() {

@@ -94,11 +94,11 @@ class DumpLabTests extends LabTests {
 			MoveLab.onDaemon("node1", "exec -d books-db-1 sh -c",
 					"pgbench -U postgres -c 2 -R 50 -T 600 bank >/tmp/log 2>&1; echo ended >>/tmp/log");
 			await(30).until(() -> !sql("books-db-1", "SELECT count(*) FROM pgbench_history").equals("0"));
-			assertThat(dockermod(0, "backup", "books", "-o", tar()).out()).contains(message);
+			assertThat(dockermod(0, "backups", "create", "books", "-o", tar()).out()).contains(message);
 			assertThat(Lab.execute(List.of("tar", "-tf", tar()))).contains(saved).doesNotContain(unsaved);
 
-			assertThat(dockermod(0, "restore", tar(), "--as", "try").out().contains("try-db-1 has loaded its dump"))
-				.isEqualTo(saved.startsWith("dumps"));
+			assertThat(dockermod(0, "backups", "restore", tar(), "--as", "try").out()
+				.contains("try-db-1 has loaded its dump")).isEqualTo(saved.startsWith("dumps"));
 			assertThat(sql("try-db-1",
 					"SELECT sum(delta) = (SELECT sum(abalance) FROM pgbench_accounts) FROM pgbench_history"))
 				.isEqualTo("t");
@@ -137,19 +137,19 @@ class DumpLabTests extends LabTests {
 		deployBooks();
 		MoveLab.onDaemon("node2", "volume create loose");
 		String all = this.folder.resolve("all").toString();
-		Dockermod failed = dockermod(4, "backup", "--all", "-o", all);
+		Dockermod failed = dockermod(4, "backups", "create", "--all", "-o", all);
 		assertThat(failed.err()).contains("The dump of books-db-1 ended with exit code 1", "/data/rows");
 		assertThat(failed.out()).containsPattern("books +incomplete").containsPattern("loose on node2 +complete");
 		await(30).until(() -> node3.send("GET", "/cluster/problems").text().contains("books has a failed backup"));
 		sh("books-db-1", "echo rows >/data/rows; echo cache >/data/cache; echo kept >/conf/file");
-		dockermod(0, "backup", "books", "-o", tar());
+		dockermod(0, "backups", "create", "books", "-o", tar());
 		assertThat(node3.send("GET", "/cluster/problems").text()).doesNotContain("failed backup");
 
-		assertThat(dockermod(1, "restore", tar(), "--start").err()).contains("Nothing was restored");
+		assertThat(dockermod(1, "backups", "restore", tar(), "--start").err()).contains("Nothing was restored");
 		MoveLab.clear();
 		await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
 		FileSystemUtils.deleteRecursively(this.folder.resolve("books"));
-		dockermod(0, "restore", tar(), "--start");
+		dockermod(0, "backups", "restore", tar(), "--start");
 		assertThat(sh("books-db-1", "echo $(ls /data; cat /data/rows /conf/file)")).isEqualTo("rows rows kept");
 		assertThat(sh("books-web-1", "cat /first")).as("what web saw at its start").isEqualTo("rows");
 	}
@@ -159,25 +159,28 @@ class DumpLabTests extends LabTests {
 	void copyKeepsItsFoldersApartAndAFailedLoadRestoresNothing() throws IOException {
 		deployBooks();
 		sh("books-db-1", "echo rows >/data/rows; echo kept >/conf/file");
-		dockermod(0, "backup", "books", "-o", tar());
-		assertThat(dockermod(1, "restore", tar(), "--as", "books").err()).contains("another name");
+		dockermod(0, "backups", "create", "books", "-o", tar());
+		assertThat(dockermod(1, "backups", "restore", tar(), "--as", "books").err()).contains("another name");
 		docker("network create taken_default");
-		assertThat(dockermod(1, "restore", tar(), "--as", "taken").err()).contains("network taken_default exists");
-		dockermod(0, "restore", tar(), "node3", "--as", "try");
+		assertThat(dockermod(1, "backups", "restore", tar(), "--as", "taken").err())
+			.contains("network taken_default exists");
+		dockermod(0, "backups", "restore", tar(), "node3", "--as", "try");
 		assertThat(MoveLab.onDaemon("node3", "exec try-db-1 sh -c",
 				"echo $(cat /data/rows /conf/file); echo own >/conf/file"))
 			.isEqualTo("rows kept");
 		assertThat(this.folder.resolve("books/conf/file")).hasContent("kept");
-		assertThat(dockermod(1, "restore", tar(), "--as", "try").err()).contains("there is a copy try already");
-		assertThat(dockermod(0, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out()).contains("1 of 1");
+		assertThat(dockermod(1, "backups", "restore", tar(), "--as", "try").err())
+			.contains("there is a copy try already");
+		assertThat(dockermod(0, "backups", "create", "--all", "--dry-run", "-o", this.folder.toString()).out())
+			.contains("1 of 1");
 		done(lab.docker("node1", "compose", "-p", "try", "down", "--volumes"));
 		await(30).until(
 				() -> !(node2.send("GET", "/volumes").text() + node2.send("GET", "/networks").text()).contains("try_"));
 
 		sh("books-db-1", "echo damaged >/data/rows");
 		Files.delete(Path.of(tar()));
-		dockermod(0, "backup", "books", "-o", tar());
-		assertThat(dockermod(1, "restore", tar(), "node2", "--as", "try").err()).contains("is not restored",
+		dockermod(0, "backups", "create", "books", "-o", tar());
+		assertThat(dockermod(1, "backups", "restore", tar(), "node2", "--as", "try").err()).contains("is not restored",
 				"exit code 1");
 		assertThat(MoveLab.containers("node2")).isEmpty();
 		assertThat(MoveLab.volumes("node2")).isEmpty();
@@ -188,8 +191,10 @@ class DumpLabTests extends LabTests {
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", this.folder.resolve("books").toString());
 		done(lab.docker("node1", "compose", "-p", "books", "down", "--volumes"));
 		Files.writeString(compose, saved);
-		assertThat(dockermod(1, "restore", tar(), "node1", "--start").err()).contains("is not restored", "exit code 1");
-		assertThat(dockermod(0, "restore", tar(), "node1", "--start", "--load", "db=gunzip >/data/rows").err())
+		assertThat(dockermod(1, "backups", "restore", tar(), "node1", "--start").err()).contains("is not restored",
+				"exit code 1");
+		assertThat(
+				dockermod(0, "backups", "restore", tar(), "node1", "--start", "--load", "db=gunzip >/data/rows").err())
 			.contains("differ from the backup in compose.yaml", ".before-restore");
 		assertThat(sh("books-db-1", "cat /data/rows")).isEqualTo("damaged");
 	}
@@ -202,24 +207,26 @@ class DumpLabTests extends LabTests {
 				  db: {%s, volumes: ['./conf:/d'], labels: {dockermod.backup.dump: cat /d/rows, dockermod.backup.load: 'cat >/d/rows'%s}}
 				""";
 		deploy(compose.formatted(IDLE, ", dockermod.backup.replaces: /e"));
-		assertThat(dockermod(4, "backup", "books", "--stop", "-o", tar() + ".1").err()).contains("in one of [/d]");
+		assertThat(dockermod(4, "backups", "create", "books", "--stop", "-o", tar() + ".1").err())
+			.contains("in one of [/d]");
 		Path books = MoveLab.project(this.folder, "books", compose.formatted(IDLE, ", dockermod.backup.replaces: /d"));
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", books.toString());
 		sh("books-db-1", "mkfifo /d/rows");
 		MoveLab.onDaemon("node1", "exec -d books-db-1 sleep 1000");
-		CompletableFuture<Dockermod> first = CompletableFuture
-			.supplyAsync(() -> Dockermod.run(node1, "backup", "books", "-o", tar()), Thread::startVirtualThread);
+		CompletableFuture<Dockermod> first = CompletableFuture.supplyAsync(
+				() -> Dockermod.run(node1, "backups", "create", "books", "-o", tar()), Thread::startVirtualThread);
 		await(60).until(() -> sh("books-db-1", "ps").contains("cat /d/rows"));
-		assertThat(dockermod(4, "backup", "books", "-o", tar() + ".2").err()).contains("An earlier dump still runs");
+		assertThat(dockermod(4, "backups", "create", "books", "-o", tar() + ".2").err())
+			.contains("An earlier dump still runs");
 		assertThat(dockermod(0, "problems").out()).containsPattern("backup-failed +books .*An earlier dump");
 		sh("books-db-1", "echo rows >/d/rows");
 		assertThat(first).succeedsWithin(Duration.ofMinutes(2)).matches((backup) -> backup.status() == 0);
 
 		dockermod(0, "projects", "remove", "books");
 		await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
-		assertThat(dockermod(1, "restore", tar(), "--start").err()).contains("conf on node1 has files");
+		assertThat(dockermod(1, "backups", "restore", tar(), "--start").err()).contains("conf on node1 has files");
 		FileSystemUtils.deleteRecursively(books.resolve("conf"));
-		dockermod(0, "restore", tar(), "--start");
+		dockermod(0, "backups", "restore", tar(), "--start");
 		assertThat(books.resolve("conf/rows")).hasContent("rows");
 	}
 
@@ -231,17 +238,17 @@ class DumpLabTests extends LabTests {
 				  db: {%s, volumes: [/d], labels: {dockermod.backup.dump: echo rows, dockermod.backup.load: 'cat >/d/rows; until rm /go; do sleep 0.2; done'}}
 				"""
 			.formatted(IDLE));
-		dockermod(0, "backup", "books", "-o", tar());
-		CompletableFuture<Dockermod> restore = CompletableFuture
-			.supplyAsync(() -> Dockermod.run(node1, "restore", tar(), "--as", "try"), Thread::startVirtualThread);
+		dockermod(0, "backups", "create", "books", "-o", tar());
+		CompletableFuture<Dockermod> restore = CompletableFuture.supplyAsync(
+				() -> Dockermod.run(node1, "backups", "restore", tar(), "--as", "try"), Thread::startVirtualThread);
 		await(120).until(() -> lab.docker("node1", "exec", "try-db-1", "cat", "/d/rows").exit() == 0);
-		assertThat(dockermod(1, "backup", "try", "-o", tar() + ".2").err()).contains("The restore of try");
+		assertThat(dockermod(1, "backups", "create", "try", "-o", tar() + ".2").err()).contains("The restore of try");
 		sh("try-db-1", "touch /go");
 		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() == 0);
 		done(lab.docker("node1", "compose", "-p", "try", "down"));
 		done(lab.compose("node1", MoveLab.project(this.folder, "try", "services: {web: {%s}}".formatted(IDLE)), "up",
 				"-d"));
-		assertThat(dockermod(0, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out())
+		assertThat(dockermod(0, "backups", "create", "--all", "--dry-run", "-o", this.folder.toString()).out())
 			.containsPattern("project +try +complete");
 	}
 
@@ -253,16 +260,16 @@ class DumpLabTests extends LabTests {
 				"dumping", "-"));
 		try {
 			docker("run -d --name db -v rows:/data -e constraint:node==node1 dumping sleep 1000");
-			assertThat(dockermod(1, "backup", "db", "-o", tar()).err()).contains("db runs");
+			assertThat(dockermod(1, "backups", "create", "db", "-o", tar()).err()).contains("db runs");
 			done(Person.of(node1, this.folder, "ann", "user")
 				.docker(node1, "run", "-d", "--name", "anns", "-u", "70", "-l",
 						"dockermod.backup.dump=[\"id\", \"-u\"]", "-l", "dockermod.backup.load=cat", "busybox", "sleep",
 						"1000"));
 			docker("run -d --name folder -v " + this.folder + "/data:/data busybox sleep 1000");
-			assertThat(dockermod(4, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out())
+			assertThat(dockermod(4, "backups", "create", "--all", "--dry-run", "-o", this.folder.toString()).out())
 				.containsPattern("container +anns on node. +complete")
 				.containsPattern("container +folder on node. +failed");
-			dockermod(0, "backup", "anns", "-o", tar());
+			dockermod(0, "backups", "create", "anns", "-o", tar());
 			assertThat(Lab.execute(List.of("tar", "-xOf", tar(), "dumps/anns")).strip()).isEqualTo("70");
 		}
 		finally {

@@ -42,19 +42,19 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		}
 		FileSystemUtils.deleteRecursively(this.folder.resolve("blog"));
 		try {
-			dockermod(0, "unregister", "node3");
+			dockermod(0, "nodes", "unregister", "node3");
 
-			dockermod(0, "restore", built, "--start");
+			dockermod(0, "backups", "restore", built, "--start");
 			assertThat(sh("blog-web-1", "echo $VERSION $WORD $(cat /d/rows)")).isEqualTo("1 ran pages");
 
-			assertThat(dockermod(1, "restore", ofUser, "--start").err()).contains("--successor");
-			dockermod(0, "unregister", "node3", "--successor", "node2");
-			dockermod(0, "restore", ofUser, "--start");
+			assertThat(dockermod(1, "backups", "restore", ofUser, "--start").err()).contains("--successor");
+			dockermod(0, "nodes", "unregister", "node3", "--successor", "node2");
+			dockermod(0, "backups", "restore", ofUser, "--start");
 			assertThat(MoveLab.containers("node2")).contains("notes-db-1");
 			assertThat(done(ann.docker(node1, "exec", "notes-db-1", "cat", "/d/rows", "/own/file")).lines())
 				.containsExactly("notes", "own");
 
-			assertThat(dockermod(0, "restore", spread, "--replace").err())
+			assertThat(dockermod(0, "backups", "restore", spread, "--replace").err())
 				.contains("The secret WORD was set after the backup");
 			assertThat(sh("shop-db-1", "cat /d/rows")).isEqualTo("rows");
 			assertReplicasHaveTheirFiles();
@@ -76,9 +76,9 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		String tar = backUpSpreadProject();
 		done(lab.docker("node1", "compose", "-p", "shop", "down", "--volumes"));
 		docker("secret rm shop/WORD");
-		assertThat(dockermod(1, "restore", tar, "--start", "--dry-run").err()).contains("no secret WORD");
+		assertThat(dockermod(1, "backups", "restore", tar, "--start", "--dry-run").err()).contains("no secret WORD");
 		setSecret("shop", "the-word");
-		dockermod(0, "restore", tar, "--start");
+		dockermod(0, "backups", "restore", tar, "--start");
 		assertReplicasHaveTheirFiles();
 		assertThat(Stream.of(1, 2, 3).map((number) -> MoveLab.hostOf("shop-web-" + number))).doesNotHaveDuplicates();
 	}
@@ -91,11 +91,11 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		deploy(0, "node1", wiki);
 		sh("wiki-db-1", "echo rows >/d/rows");
 		String tar = this.folder.resolve("wiki.tar").toString();
-		dockermod(0, "backup", "wiki", "--no-images", "-o", tar);
+		dockermod(0, "backups", "create", "wiki", "--no-images", "-o", tar);
 		done(lab.docker("node1", "compose", "-p", "wiki", "down", "--volumes"));
 		docker("rmi -f " + docker("images -q wiki-web:latest").strip());
 
-		assertThat(dockermod(4, "restore", tar, "--start").err()).contains("The data is restored",
+		assertThat(dockermod(4, "backups", "restore", tar, "--start").err()).contains("The data is restored",
 				"'dockermod deploy'");
 		deploy(0, "node1", wiki);
 		assertThat(sh("wiki-db-1", "cat /d/rows")).isEqualTo("rows");
@@ -116,13 +116,14 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		String tar = backUp("wiki");
 		done(lab.docker("node1", "compose", "-p", "wiki", "down", "--volumes"));
 
-		assertThat(dockermod(4, "restore", tar, "--start", "--load", "bad=cat >/d/rows; false").err())
+		assertThat(dockermod(4, "backups", "restore", tar, "--start", "--load", "bad=cat >/d/rows; false").err())
 			.contains("The database of wiki-bad-1 is not restored", "--replace");
 		assertThat(MoveLab.containers("node1")).contains("wiki-db-1").doesNotContain("wiki-bad-1", "wiki-web-1");
 		assertThat(sh("wiki-db-1", "cat /d/rows")).isEqualTo("rows");
 		assertThat(MoveLab.folderOf("node1", "wiki_uploads").resolve("rows")).hasContent("rows");
-		assertThat(dockermod(4, "backup", "wiki", "--dry-run").err()).contains("the dump of the service bad");
-		dockermod(0, "restore", tar, "--replace");
+		assertThat(dockermod(4, "backups", "create", "wiki", "--dry-run").err())
+			.contains("the dump of the service bad");
+		dockermod(0, "backups", "restore", tar, "--replace");
 		assertThat(all).allSatisfy((name) -> assertThat(sh(name, "cat /d/rows")).isEqualTo("rows"));
 	}
 
@@ -148,13 +149,13 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		sh("wiki-well-1", "echo rows >/d/rows");
 		String whole = backUp("wiki");
 		String tar = this.folder.resolve("small.tar").toString();
-		dockermod(0, "backup", "wiki", "--no-images", "-o", tar);
+		dockermod(0, "backups", "create", "wiki", "--no-images", "-o", tar);
 		done(lab.docker("node1", "compose", "-p", "wiki", "down", "--volumes"));
 		MoveLab.onDaemon("node1", "rmi -f " + MoveLab.onDaemon("node1", "images -q " + image));
 		MoveLab.onDaemon("node1", "run -d --name other -p 18431:80 busybox sleep 1000");
 		try {
-			dockermod(0, "unregister", "node3");
-			assertThat(dockermod(4, "restore", tar, "--start").err()).contains(failing)
+			dockermod(0, "nodes", "unregister", "node3");
+			assertThat(dockermod(4, "backups", "restore", tar, "--start").err()).contains(failing)
 				.contains("service port does not start", "cannot pull " + image, "constraints of the service host")
 				.doesNotContain("Nothing has changed");
 		}
@@ -166,7 +167,7 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 
 		docker("rm -f other");
 		docker("volume rm wiki_host");
-		dockermod(0, "restore", whole, "--replace");
+		dockermod(0, "backups", "restore", whole, "--replace");
 		assertThat(failing).allSatisfy((name) -> assertThat(sh(name, "cat /d/rows")).isEqualTo("rows"));
 		docker("rm -f wiki-image-1");
 		docker("rmi " + image);

@@ -32,12 +32,12 @@ class PlainComposeLabTests extends AbstractRestoreLabTests {
 		sh("wiki-web-1", "echo rows >/d/rows");
 		String drifted = this.folder.resolve("drifted.tar").toString();
 		String[] named = { "service web ran with other settings", "the variable MODE", "data-prod" };
-		assertThat(dockermod(0, "backup", "wiki", "--live", "-o", drifted).err()).contains(named)
+		assertThat(dockermod(0, "backups", "create", "wiki", "--live", "-o", drifted).err()).contains(named)
 			.containsOnlyOnce("Warning");
-		assertThat(dockermod(4, "restore", drifted, "--replace", "--dry-run").err()).contains(named);
+		assertThat(dockermod(4, "backups", "restore", drifted, "--replace", "--dry-run").err()).contains(named);
 
 		Files.writeString(project.resolve(".env"), "MODE=prod");
-		dockermod(0, "restore", backUp("wiki"), "--replace");
+		dockermod(0, "backups", "restore", backUp("wiki"), "--replace");
 		assertThat(sh("wiki-web-1", "echo $MODE $(cat /d/rows)")).isEqualTo("prod rows");
 	}
 
@@ -46,7 +46,7 @@ class PlainComposeLabTests extends AbstractRestoreLabTests {
 		deploy(0, "node1", write("wiki", 1,
 				"services: {web: {image: busybox, command: sleep 1000, stop_signal: KILL, volumes: ['./films:/films', /own], labels: {dockermod.backup.leave: /films}}}"));
 		write("try", 1, "");
-		assertThat(dockermod(0, "restore", backUp("wiki"), "--as", "try", "--skip", "*").err())
+		assertThat(dockermod(0, "backups", "restore", backUp("wiki"), "--as", "try", "--skip", "*").err())
 			.contains("only the start of web");
 		assertThat(sh("try-web-1", "ls /")).contains("own").doesNotContain("films");
 	}
@@ -58,10 +58,10 @@ class PlainComposeLabTests extends AbstractRestoreLabTests {
 		deploy(0, "node1", write("wiki", 1,
 				"{services: {web: {image: busybox, IDLE, volumes: ['shop_data:/src:ro', '../shop:/shop:ro', /own]}}, volumes: {shop_data: {external: true}}}"));
 		sh("shop-db-1", "echo rows >/d/rows");
-		assertThat(dockermod(0, "backup", "wiki", "--stop", "--dry-run", "-o", this.folder.toString()).out())
+		assertThat(dockermod(0, "backups", "create", "wiki", "--stop", "--dry-run", "-o", this.folder.toString()).out())
 			.contains("the backup of the project shop has its database")
 			.doesNotContain("shop-db-1", "shop-bound-1");
-		dockermod(0, "restore", backUp("wiki"), "--replace");
+		dockermod(0, "backups", "restore", backUp("wiki"), "--replace");
 		assertThat(sh("wiki-web-1", "cat /src/rows")).isEqualTo("rows");
 	}
 
@@ -70,10 +70,10 @@ class PlainComposeLabTests extends AbstractRestoreLabTests {
 		deploy(0, "node1", write("shop", 1, "services: {db: {image: busybox, IDLE, volumes: ['./db:/d'], DUMPED}}"));
 		deploy(0, "node1", write("wiki", 1,
 				"{services: {web: {image: busybox, IDLE, volumes: ['data:/d', {type: tmpfs, target: /t}]}}, volumes: {data: {}}}"));
-		assertThat(dockermod(0, "backup", "wiki", "--stop", "--dry-run", "-o", this.folder.toString()).out())
+		assertThat(dockermod(0, "backups", "create", "wiki", "--stop", "--dry-run", "-o", this.folder.toString()).out())
 			.contains("wiki_data")
 			.doesNotContain("shop");
-		assertThat(dockermod(1, "restore", backUp("wiki"), "--leave", "node9/wiki_data").err())
+		assertThat(dockermod(1, "backups", "restore", backUp("wiki"), "--leave", "node9/wiki_data").err())
 			.contains("matches nothing");
 	}
 

@@ -129,7 +129,8 @@ class QuietNightLabTests extends AbstractRestoreLabTests {
 		start("run", "-p", "site", "web", "sh");
 		await(120).until(() -> !oneOffs().isEmpty());
 		String tar = this.folder + "/site.tar";
-		assertThat(dockermod(4, "backup", "site", "--stop", "-o", tar).err()).contains("open files of site-failing-1")
+		assertThat(dockermod(4, "backups", "create", "site", "--stop", "-o", tar).err())
+			.contains("open files of site-failing-1")
 			.doesNotContain("site-web");
 
 		sh("site-failing-1", "echo rows >/d/rows; rm /d/table");
@@ -144,7 +145,7 @@ class QuietNightLabTests extends AbstractRestoreLabTests {
 			.contains("ran while these files changed")
 			.containsPattern("site +complete");
 
-		dockermod(4, "restore", tar, "--replace");
+		dockermod(4, "backups", "restore", tar, "--replace");
 		assertThat(sh("site-db-1", "cat /d/rows") + sh("site-failing-1", "cat /d/table")).isEqualTo("rowsopen");
 	}
 

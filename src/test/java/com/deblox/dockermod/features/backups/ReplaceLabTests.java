@@ -30,18 +30,18 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 	@Test
 	void yesterdayComesBackAndTodayStaysForAnUndo() throws IOException {
 		String tar = backUpAndMigrate();
-		assertThat(dockermod(1, "restore", tar, "--start", "--dry-run").err()).contains("add --replace");
-		assertThat(dockermod(0, "restore", tar, "--replace", "--dry-run").out()).contains("node2 would set aside its",
-				"shop-db-1 would load");
-		assertThat(dockermod(1, "restore", tar, "--replace", "--load", "db=echo one, two >&2; false").err())
+		assertThat(dockermod(1, "backups", "restore", tar, "--start", "--dry-run").err()).contains("add --replace");
+		assertThat(dockermod(0, "backups", "restore", tar, "--replace", "--dry-run").out())
+			.contains("node2 would set aside its", "shop-db-1 would load");
+		assertThat(dockermod(1, "backups", "restore", tar, "--replace", "--load", "db=echo one, two >&2; false").err())
 			.contains("one, two", "rolled back");
 		assertIsToday();
 		assertThat(MoveLab.oldVolumes("node2")).noneMatch((name) -> name.startsWith("shop.dockermod-old"));
 
-		String former = formerOf(dockermod(0, "restore", tar, "--replace"));
+		String former = formerOf(dockermod(0, "backups", "restore", tar, "--replace"));
 		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/old /own/old");
 
-		dockermod(0, "restore", "--undo", former);
+		dockermod(0, "backups", "restore", "--undo", former);
 		assertIsToday();
 		docker("volume rm node2/" + former);
 	}
@@ -50,11 +50,13 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 	@Tag("release-variants")
 	void otherServicesKeepTheirData() throws IOException {
 		String tar = backUpAndMigrate();
-		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "bd").err()).contains("name db or web");
+		assertThat(dockermod(1, "backups", "restore", tar, "--replace", "--service", "bd").err())
+			.contains("name db or web");
 		docker("run -d --name other -v shop_data:/d busybox sleep 1000");
-		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "db").err()).contains("other uses the data");
+		assertThat(dockermod(1, "backups", "restore", tar, "--replace", "--service", "db").err())
+			.contains("other uses the data");
 		docker("rm -f other");
-		assertThat(dockermod(0, "restore", tar, "--replace", "--service", "db").err())
+		assertThat(dockermod(0, "backups", "restore", tar, "--replace", "--service", "db").err())
 			.contains("return to the version of the backup: web.");
 		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/new /own/new");
 	}
@@ -64,8 +66,8 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 	void outputIsLiveAndTheRestoreOutlastsItsClient() throws IOException {
 		String tar = backUpAndMigrate();
 		Path out = this.folder.resolve("out");
-		Process client = Dockermod.start(node1, out, this.folder.resolve("err"), "restore", tar, "--replace", "--load",
-				"db=cat >/d/rows; until rm /go; do sleep 0.2; done");
+		Process client = Dockermod.start(node1, out, this.folder.resolve("err"), "backups", "restore", tar, "--replace",
+				"--load", "db=cat >/d/rows; until rm /go; do sleep 0.2; done");
 		try {
 			await(120).untilAsserted(() -> assertThat(out).content()
 				.containsSubsequence("The plan for the project shop on node2", "Data on node2  Restored",
@@ -85,8 +87,9 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 	@Tag("release-outages")
 	void todayRunsAgainAfterTheNodeHasDied() throws IOException {
 		String tar = backUpAndMigrate();
-		CompletableFuture<Dockermod> restore = CompletableFuture.supplyAsync(() -> Dockermod.run(node1, "restore", tar,
-				"node2", "--replace", "--load", "db=cat >/d/half; sleep 1000"), Thread::startVirtualThread);
+		CompletableFuture<Dockermod> restore = CompletableFuture.supplyAsync(() -> Dockermod.run(node1, "backups",
+				"restore", tar, "node2", "--replace", "--load", "db=cat >/d/half; sleep 1000"),
+				Thread::startVirtualThread);
 		await(120).until(() -> lab.docker("node1", "exec", "shop-db-1", "cat", "/d/half").exit() == 0);
 		breaks("kill", "node2");
 		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() != 0);
@@ -108,13 +111,13 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 						"""));
 		String tar = backUp("shop");
 		setSecret("shop", "changed");
-		Dockermod copy = dockermod(0, "restore", tar, "--as", "try", "--dry-run");
+		Dockermod copy = dockermod(0, "backups", "restore", tar, "--as", "try", "--dry-run");
 		assertThat(copy.out()).contains("try_data", "try-db-1 would load", "service web: create");
 		assertThat(copy.err()).contains("The secret WORD was set after the backup");
 		assertThat(docker("secret ls") + MoveLab.volumes("node1")).doesNotContain("try/", "try_");
-		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "web", "--dry-run").err())
+		assertThat(dockermod(1, "backups", "restore", tar, "--replace", "--service", "web", "--dry-run").err())
 			.contains("web would get no data");
-		assertThat(dockermod(1, "restore", tar, "--replace", "--leave", "shop_data", "--dry-run").err())
+		assertThat(dockermod(1, "backups", "restore", tar, "--replace", "--leave", "shop_data", "--dry-run").err())
 			.contains("only a part of the database of shop-db-1");
 	}
 
@@ -138,17 +141,18 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 		String tar = backUp("shop");
 		sh("shop-db-1", "echo damaged >/d/rows");
 		sh("shop-side-1", "echo new >/own/file");
-		assertThat(dockermod(1, "restore", tar, "--replace").err()).contains("is rolled back", "add --skip side")
+		assertThat(dockermod(1, "backups", "restore", tar, "--replace").err())
+			.contains("is rolled back", "add --skip side")
 			.doesNotContain("is not complete");
 		assertThat(sh("shop-db-1", "cat /d/rows")).isEqualTo("damaged");
-		Dockermod restore = dockermod(0, "restore", tar, "--replace", "--skip", "side");
+		Dockermod restore = dockermod(0, "backups", "restore", tar, "--replace", "--skip", "side");
 		assertThat(restore.out()).contains("The service side is stopped");
 		assertThat(docker("inspect -f {{.State.Status}} shop-side-1 shop-web-1")).containsSubsequence("created",
 				"running");
 		docker("start shop-side-1");
 		assertThat(sh("shop-db-1", "cat /d/rows") + " " + sh("shop-side-1", "cat /own/file")).isEqualTo("rows old");
 		assertThat(sh("shop-side-1", "cat /word")).isEqualTo("hello");
-		dockermod(0, "restore", "--undo", formerOf(restore), "--skip", "side");
+		dockermod(0, "backups", "restore", "--undo", formerOf(restore), "--skip", "side");
 		docker("start shop-side-1");
 		assertThat(sh("shop-db-1", "cat /d/rows") + " " + sh("shop-side-1", "cat /own/file")).isEqualTo("damaged new");
 	}

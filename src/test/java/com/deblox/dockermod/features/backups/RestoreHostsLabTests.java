@@ -68,17 +68,17 @@ class RestoreHostsLabTests extends LabTests {
 				volumes: {data: {}, uploads: {}}
 				""".formatted(photos));
 		sh("web", "touch /data/rows");
-		dockermod(0, "backup", "wiki", "--live", "-o", tar());
+		dockermod(0, "backups", "create", "wiki", "--live", "-o", tar());
 		sh("web", "touch /uploads/new /photos/new");
 		remove("wiki_data");
-		assertThat(dockermod(1, "restore", tar(), "node1", "--start", "--leave", "wiki_uploads").err())
+		assertThat(dockermod(1, "backups", "restore", tar(), "node1", "--start", "--leave", "wiki_uploads").err())
 			.contains("volumes or networks on node3");
-		assertThat(dockermod(1, "restore", tar(), "--leave", "wiki_uploads").err())
+		assertThat(dockermod(1, "backups", "restore", tar(), "--leave", "wiki_uploads").err())
 			.contains("wiki_uploads is on node3");
-		dockermod(0, "restore", tar(), "--start", "--leave", "wiki_uploads", "--leave", photos);
+		dockermod(0, "backups", "restore", tar(), "--start", "--leave", "wiki_uploads", "--leave", photos);
 		assertThat(sh("web", "echo /data/* /uploads/* /photos/*")).isEqualTo("/data/rows /uploads/new /photos/new");
 		remove("wiki_data wiki_uploads");
-		assertThat(dockermod(1, "restore", tar(), "--start", "--leave", photos).err())
+		assertThat(dockermod(1, "backups", "restore", tar(), "--start", "--leave", photos).err())
 			.contains(photos + " is on node3");
 		assertThat(MoveLab.volumes("node1")).isEmpty();
 	}
@@ -104,21 +104,22 @@ class RestoreHostsLabTests extends LabTests {
 						"""
 					.formatted(OWN));
 		sh("db", "echo old >/d/rows; touch /logs/first");
-		dockermod(0, "backup", "wiki", "-o", tar());
+		dockermod(0, "backups", "create", "wiki", "-o", tar());
 		sh("db", "echo newer >/d/rows");
 		remove("wiki_logs");
-		assertThat(dockermod(1, "restore", tar(), "--start", "--dry-run").err()).contains("on node3 has files");
-		assertThat(dockermod(1, "restore", tar(), "node3", "--start").err()).contains("on node3 has files");
+		assertThat(dockermod(1, "backups", "restore", tar(), "--start", "--dry-run").err())
+			.contains("on node3 has files");
+		assertThat(dockermod(1, "backups", "restore", tar(), "node3", "--start").err()).contains("on node3 has files");
 		assertThat(THIRD.resolve("db/rows")).hasContent("newer");
 		assertThat(OWN).isEmptyDirectory();
 		Files.delete(THIRD.resolve("db/rows"));
-		dockermod(0, "restore", tar(), "--start");
+		dockermod(0, "backups", "restore", tar(), "--start");
 		assertThat(THIRD.resolve("db/rows")).hasContent("old");
 		assertThat(sh("db", "ls /logs")).isEqualTo("first");
 		sh("db", "echo newer >/d/rows");
-		String former = AbstractRestoreLabTests.formerOf(dockermod(0, "restore", tar(), "--replace"));
+		String former = AbstractRestoreLabTests.formerOf(dockermod(0, "backups", "restore", tar(), "--replace"));
 		assertThat(sh("db", "cat /d/rows")).isEqualTo("old");
-		dockermod(0, "restore", "--undo", former);
+		dockermod(0, "backups", "restore", "--undo", former);
 		assertThat(sh("db", "cat /d/rows")).isEqualTo("newer");
 		assertThat(OWN).isEmptyDirectory();
 	}
@@ -133,12 +134,13 @@ class RestoreHostsLabTests extends LabTests {
 						networks: {default: {labels: {dockermod.placement: least-loaded}}}
 						""");
 		sh("db", "echo old >/d/rows; touch /d/lock");
-		assertThat(dockermod(0, "backup", "wiki", "-o", tar()).err()).contains("on top of the files of wiki_data");
+		assertThat(dockermod(0, "backups", "create", "wiki", "-o", tar()).err())
+			.contains("on top of the files of wiki_data");
 		dockermod(0, "projects", "remove", "wiki");
-		assertThat(dockermod(1, "restore", tar(), "--start", "--leave", "wiki_data").err())
+		assertThat(dockermod(1, "backups", "restore", tar(), "--start", "--leave", "wiki_data").err())
 			.contains("loaded over the data in wiki_data");
 		docker("volume rm wiki_data");
-		dockermod(0, "restore", tar(), "--start", "--leave", "wiki_data");
+		dockermod(0, "backups", "restore", tar(), "--start", "--leave", "wiki_data");
 		assertThat(sh("db", "echo /d/* $(cat /d/rows)")).isEqualTo("/d/rows old");
 		assertThat(MoveLab.hostOf("wiki-db-1")).isEqualTo("node1");
 	}
@@ -150,12 +152,12 @@ class RestoreHostsLabTests extends LabTests {
 		try {
 			Files.writeString(dockerfile, "FROM busybox\nENV VERSION=1");
 			deploy("node1", compose);
-			dockermod(0, "backup", "wiki", "--live", "-o", tar());
+			dockermod(0, "backups", "create", "wiki", "--live", "-o", tar());
 			Files.writeString(dockerfile, "FROM busybox\nENV VERSION=2");
 			deploy("node1", compose);
 			assertThat(sh("web", "echo $VERSION")).isEqualTo("2");
 			remove("wiki_data");
-			dockermod(0, "restore", tar(), "--start");
+			dockermod(0, "backups", "restore", tar(), "--start");
 			assertThat(sh("web", "echo $VERSION")).isEqualTo("1");
 			remove("wiki_data");
 			assertThat(node1.send("DELETE", "/cluster/projects/wiki/files").status()).isEqualTo(204);

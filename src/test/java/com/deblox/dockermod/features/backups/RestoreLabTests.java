@@ -59,12 +59,12 @@ class RestoreLabTests extends LabTests {
 	@Test
 	void projectOfTheWebUiComesBackWithItsFilesItsImageAndItsAnonymousVolumes() throws IOException {
 		String tar = backUpBlog();
-		assertThat(dockermod(1, "restore", tar, "node2", "--start").err())
+		assertThat(dockermod(1, "backups", "restore", tar, "node2", "--start").err())
 			.contains("still has containers, volumes or networks on node3");
 		apply(Map.of("site.conf", "newer"));
 		removeBlog();
 		release("2");
-		Dockermod restore = dockermod(0, "restore", tar, "node2", "--start");
+		Dockermod restore = dockermod(0, "backups", "restore", tar, "node2", "--start");
 		assertThat(restore.err()).contains("another image now", "*.before-restore");
 		assertBlogRunsOn("node2");
 		assertThat(node3.send("GET", "/cluster/projects/blog/files")
@@ -80,10 +80,11 @@ class RestoreLabTests extends LabTests {
 		breaks("kill-host", "node3");
 		await(60).until(() -> node2.stateOf("node3").equals("lost"));
 		List.of("node1", "node2").forEach((host) -> Docker.run(lab.engineSocket(host), null, "rmi", "-f", IMAGE));
-		assertThat(dockermod(1, "restore", tar, "node2", "--start").err()).contains("dockermod nodes unregister node3");
+		assertThat(dockermod(1, "backups", "restore", tar, "node2", "--start").err())
+			.contains("dockermod nodes unregister node3");
 		try {
-			dockermod(0, "unregister", "node3");
-			assertThat(dockermod(0, "restore", tar, "node2", "--start").err()).isEmpty();
+			dockermod(0, "nodes", "unregister", "node3");
+			assertThat(dockermod(0, "backups", "restore", tar, "node2", "--start").err()).isEmpty();
 			assertBlogRunsOn("node2");
 			assertThat(dockermod(0, "projects", "apply", "blog", "--dry-run").out()).containsPattern("db +keep");
 		}
@@ -102,12 +103,12 @@ class RestoreLabTests extends LabTests {
 		done(lab.compose("node3", blog, "up", "-d"));
 		MoveLab.onDaemon("node3", "exec blog-db-1 sh -c", "echo rows >/data/file; cd /files; seq 20000 | xargs touch");
 		String tar = this.folder.resolve("blog.tar").toString();
-		dockermod(0, "backup", "blog", "--stop", "-o", tar);
+		dockermod(0, "backups", "create", "blog", "--stop", "-o", tar);
 		removeBlog();
 		FileSystemUtils.deleteRecursively(blog);
 
-		CompletableFuture<Dockermod> restore = CompletableFuture
-			.supplyAsync(() -> Dockermod.run(node1, "restore", tar, "node2", "--start"), Thread::startVirtualThread);
+		CompletableFuture<Dockermod> restore = CompletableFuture.supplyAsync(
+				() -> Dockermod.run(node1, "backups", "restore", tar, "node2", "--start"), Thread::startVirtualThread);
 		await(120).pollInterval(Duration.ofMillis(10)).until(() -> Files.exists(blog.resolve("files")));
 		// the paused helper keeps the restore from ending before the kill
 		String filler = MoveLab.onDaemon("node2", "ps -q -f name=dockermod-helper-.*-folders");
@@ -122,8 +123,8 @@ class RestoreLabTests extends LabTests {
 				&& MoveLab.oldVolumes("node2").stream().noneMatch((name) -> name.startsWith("blog.dockermod-old")));
 		assertThat(MoveLab.volumes("node2")).doesNotContain("blog_data");
 		assertThat(blog).doesNotExist();
-		await(60).untilAsserted(() -> dockermod(0, "restore", tar, "node2", "--start", "--dry-run"));
-		dockermod(0, "restore", tar, "node2", "--start");
+		await(60).untilAsserted(() -> dockermod(0, "backups", "restore", tar, "node2", "--start", "--dry-run"));
+		dockermod(0, "backups", "restore", tar, "node2", "--start");
 		assertThat(MoveLab.onDaemon("node2", "exec blog-db-1 sh -c", "echo $(cat /data/file; ls /files | wc -l)"))
 			.isEqualTo("rows 20000");
 	}
@@ -141,11 +142,11 @@ class RestoreLabTests extends LabTests {
 			.contains("{\"done\":true}");
 		docker("exec blog-db-1 touch /data/rows");
 		String tar = this.folder.resolve("blog.tar").toString();
-		dockermod(0, "backup", "blog", "--stop", "-o", tar);
+		dockermod(0, "backups", "create", "blog", "--stop", "-o", tar);
 		ann.send(node1, "POST", path + "down", null);
 		docker("volume rm blog_data");
 
-		dockermod(0, "restore", tar, "node2");
+		dockermod(0, "backups", "restore", tar, "node2");
 		ObjectNode opened = ((ObjectNode) ann.send(node1, "GET", path + "files", null).json()).retain("files",
 				"versions");
 		assertThat(ann.send(node1, "POST", path + "up", opened.toString()).text()).contains("{\"done\":true}");
@@ -186,7 +187,7 @@ class RestoreLabTests extends LabTests {
 		assertThat(blog.resolve("conf/sites/blog.conf")).hasContent("new");
 		docker("exec blog-db-1 touch /data/rows");
 		String tar = this.folder.resolve("blog.tar").toString();
-		dockermod(0, "backup", "blog", "--stop", "-o", tar);
+		dockermod(0, "backups", "create", "blog", "--stop", "-o", tar);
 		assertThat(node1
 			.send("POST", "/cluster/backups?live=true&images=false",
 					"{\"project\": \"blog\", \"leave\": [\"" + blog + "/.env\"]}")
@@ -194,20 +195,20 @@ class RestoreLabTests extends LabTests {
 		apply(Map.of(".env", "WORD=third"));
 		done(lab.compose("node3", blog, "up", "-d", "debug"));
 		String withDebug = this.folder.resolve("debug.tar").toString();
-		dockermod(0, "backup", "blog", "--live", "-o", withDebug);
+		dockermod(0, "backups", "create", "blog", "--live", "-o", withDebug);
 		removeBlog();
 		FileSystemUtils.deleteRecursively(blog.resolve("db"));
 		Files.delete(blog.resolve("Dockerfile"));
 		Files.delete(blog.resolve(".env"));
 
-		dockermod(0, "restore", tar, "node2", "--start");
+		dockermod(0, "backups", "restore", tar, "node2", "--start");
 		assertThat(MoveLab.onDaemon("node2", "exec blog-db-1 sh -c", "echo $WORD $(ls /data)"))
 			.isEqualTo("second rows");
 		assertThat(blog.resolve("Dockerfile")).exists();
 		assertThat(blog.resolve(".env.before-restore")).hasContent("WORD=third");
 		removeBlog();
 		FileSystemUtils.deleteRecursively(blog);
-		assertThat(dockermod(4, "restore", withDebug, "node1", "--start").err())
+		assertThat(dockermod(4, "backups", "restore", withDebug, "node1", "--start").err())
 			.contains("blog-debug-1 ran at the time");
 	}
 
@@ -226,7 +227,7 @@ class RestoreLabTests extends LabTests {
 					"echo " + replica + " >/own/file; echo rows >/data/file");
 		}
 		String tar = this.folder.resolve("blog.tar").toString();
-		dockermod(0, "backup", "blog", "--stop", "-o", tar);
+		dockermod(0, "backups", "create", "blog", "--stop", "-o", tar);
 		return tar;
 	}
 

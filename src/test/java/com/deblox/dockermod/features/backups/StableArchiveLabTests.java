@@ -35,7 +35,7 @@ class StableArchiveLabTests extends AbstractRestoreLabTests {
 	/** The checksum of a file includes its headers. */
 	private List<String> checksumsOf(String file) {
 		String tar = this.folder.resolve(file).toString();
-		dockermod(0, "backup", "wiki", "--stop", "-o", tar);
+		dockermod(0, "backups", "create", "wiki", "--stop", "-o", tar);
 		return List.of(Lab.execute(List.of("tar", "-xOf", tar, "checksums")).split("\0", -1));
 	}
 

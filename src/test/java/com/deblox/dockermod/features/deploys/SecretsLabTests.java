@@ -122,7 +122,7 @@ class SecretsLabTests extends LabTests {
 		String archive = search();
 		shop().clean();
 		DeployLab.docker("secret", "rm", "key", "shop/WORD");
-		assertThat(run(1, "restore", archive, "node2", "--start")).contains("Nothing was restored",
+		assertThat(run(1, "backups", "restore", archive, "node2", "--start")).contains("Nothing was restored",
 				"no secret WORD, key");
 	}
 
@@ -175,7 +175,8 @@ class SecretsLabTests extends LabTests {
 	 */
 	private String search() throws IOException {
 		Path archive = this.folder.resolve("shop.tar");
-		new DeployLab(this.folder, node1).run("backup", "--project", "shop", "--live", "-o", archive.toString());
+		new DeployLab(this.folder, node1).run("backups", "create", "--project", "shop", "--live", "-o",
+				archive.toString());
 		run(0, "secret", "ls");
 		run(0, "rollback", "shop", "--list");
 		for (String path : List.of("/secrets", "/containers/json", "/cluster/problems", "/cluster/restarts",

@@ -69,8 +69,8 @@ class SpanningMoveLabTests extends LabTests {
 		if (!MoveLab.hostOf("shop-web-1").equals("node2")) {
 			shop.run("move", "shop-web-1", "node2");
 		}
-		assertThat(shop.run("drain", "node2", "--move", "--dry-run")).contains("shop-db-1", "shop-web-1");
-		shop.run("drain", "node2", "--move", "--detach");
+		assertThat(shop.run("nodes", "drain", "node2", "--move", "--dry-run")).contains("shop-db-1", "shop-web-1");
+		shop.run("nodes", "drain", "node2", "--move", "--detach");
 		await(120).until(() -> MoveLab.containers("node2").isEmpty() && MoveLab.volumes("node2").isEmpty());
 		assertThat(DeployLab.docker("logs", "shop-client-1").lines()).as("the only replica starts first")
 			.containsOnly("web");
@@ -93,12 +93,12 @@ class SpanningMoveLabTests extends LabTests {
 		first.deploy();
 		DeployLab.docker("exec", "shop-db-1", "sh", "-c", "echo rows >/data/table");
 		first.run("move", "shop-db-1", "node2");
-		first.run("drain", "node3", "--move");
+		first.run("nodes", "drain", "node3", "--move");
 		try {
 			breaks("stop", "node3");
 			await(60).until(() -> node1.stateOf("node3").equals("lost"));
 			DeployLab shop = new DeployLab(first.folder(), node2);
-			shop.run("unregister", "node3");
+			shop.run("nodes", "unregister", "node3");
 			await(60).untilAsserted(
 					() -> assertThat(Dockermod.run(node2, "rollback", "--list", "shop").out()).contains("busybox"));
 			shop.write("compose.yaml", file.replace("V: db", "V: db2").replace("V: web", "V: web2"));

@@ -165,10 +165,10 @@ class FailoverLabTests extends LabTests {
 	private static void beginChangedOnes() {
 		run("evicted", STRONG, "node2", "-e constraint:node!=node1 " + MoveLab.HEALTHY);
 		try {
-			succeeds("drain", "node2", "--move");
+			succeeds("nodes", "drain", "node2", "--move");
 		}
 		finally {
-			succeeds("undrain", "node2");
+			succeeds("nodes", "undrain", "node2");
 		}
 		run("renewed", STRONG, LOST, MoveLab.HEALTHY);
 		MoveLab.run(LOST, "direct", "-l " + LABEL + " " + MoveLab.HEALTHY, MoveLab.IDLE);

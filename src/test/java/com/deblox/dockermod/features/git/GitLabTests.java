@@ -207,7 +207,7 @@ class GitLabTests extends LabTests {
 		connect("node1");
 		String archive = this.folder.resolve("shop.tar").toString();
 		DeployLab client = new DeployLab(this.folder, node1);
-		client.run("backup", "shop", "--live", "-o", archive);
+		client.run("backups", "create", "shop", "--live", "-o", archive);
 		Path checkout = this.server.repository().resolve("app");
 		assertThat(lab.compose("node1", checkout, "-p", "shop", "up", "-d", "--force-recreate").output())
 			.contains("no longer deploy the project");
@@ -216,7 +216,8 @@ class GitLabTests extends LabTests {
 		run(0, "git", "resume");
 		assertThat(lab.compose("node1", checkout, "-p", "shop", "down", "--volumes").exit()).isZero();
 		assertThat(branch().path("paused").asBoolean()).isFalse();
-		assertThat(Dockermod.run(node1, "restore", archive).toString()).contains("no longer deploy the project");
+		assertThat(Dockermod.run(node1, "backups", "restore", archive).toString())
+			.contains("no longer deploy the project");
 		assertThat(branch().path("summary").asString()).startsWith("paused by a restore");
 	}
 

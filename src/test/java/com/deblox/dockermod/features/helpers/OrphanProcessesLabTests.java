@@ -101,7 +101,7 @@ class OrphanProcessesLabTests extends LabTests {
 		return switch (change) {
 			case "deploy" -> new String[] { change, "--project-directory", this.folder + "/shop" };
 			case "update" -> new String[] { change, "--keep-image", "-e", "V=2", NAME };
-			default -> new String[] { change, "shop", "--stop", "-o", this.folder + "/shop.tar" };
+			default -> new String[] { "backups", "create", "shop", "--stop", "-o", this.folder + "/shop.tar" };
 		};
 	}
 

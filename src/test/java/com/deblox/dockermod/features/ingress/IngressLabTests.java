@@ -46,7 +46,7 @@ class IngressLabTests extends AbstractIngressLabTests {
 		BigInteger first = serial(node2, this.shop);
 		try (Socket socket = await(30).ignoreExceptions().until(() -> upgrade(visitor), Socket::isConnected)) {
 			assertThat(visitor.failuresDuring(this.shop, lab.nodes(), () -> {
-				run("domains", "renew", this.shop);
+				run("certificates", "renew", this.shop);
 				deploy("two");
 				lab.nodes().forEach((host) -> await(60).until(() -> !serial(host, this.shop).equals(first)));
 			})).isEmpty();
@@ -74,7 +74,7 @@ class IngressLabTests extends AbstractIngressLabTests {
 		String suffix = this.zone + ".internal";
 		String wiki = "wiki." + suffix;
 		run("ingress", "add", "node1");
-		Visitor visitor = Visitor.trusting(run("domains", "authority"));
+		Visitor visitor = Visitor.trusting(run("certificates", "domains-ca"));
 		assertThat(Dockermod.run(node1, "update", "--keep-image", "--env", "A=1", "dockermod-ingress").toString())
 			.contains("set dockermod.ingress.image");
 		Person alice = Person.withDefaultGroup(node1, this.folder, "alice", "team");

@@ -53,14 +53,14 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 		try {
 			assertThat(visitor.failuresDuring(this.shop, List.of(node1, node2), () -> {
 				run("update", "--keep-image", "--env", "V=newer", "third");
-				run("drain", "--stop", "node2");
-				run("drain", "--move", "node1");
+				run("nodes", "drain", "--stop", "node2");
+				run("nodes", "drain", "--move", "node1");
 			})).isEmpty();
 			assertThat(visitor.get(node2, this.shop, "/")).contains("page of newer");
 		}
 		finally {
-			run("undrain", "node1");
-			run("undrain", "node2");
+			run("nodes", "undrain", "node1");
+			run("nodes", "undrain", "node2");
 		}
 	}
 
@@ -95,7 +95,7 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 		Dockermod added = Dockermod.run(node1, "ingress", "add", "node3");
 		assertThat(added.status()).as(added.toString()).isEqualTo(4);
 		assertThat(added.err()).contains("cannot reach " + this.shop);
-		run("domains", "renew", this.shop);
+		run("certificates", "renew", this.shop);
 		Visitor visitor = visitor();
 		visitor.await(node1, this.shop, "/", "page of web");
 		assertThat(visitor.get(node1, this.shop, "/wrongly")).contains("404 Not Found");
@@ -121,9 +121,9 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 	void deployIsRefusedWhileAProxyServesWithoutItsNode() {
 		run("ingress", "add", "node1", "node3");
 		// a replica on node3 would cause another refusal first
-		run("drain", "node3");
+		run("nodes", "drain", "node3");
 		deploy("one");
-		run("undrain", "node3");
+		run("nodes", "undrain", "node3");
 		serve("plain", "node1", this.shop + "/api", "--expose 80");
 		await(60).until(() -> run("domains").contains("plain"));
 		breaks("stop", "node3");
@@ -145,13 +145,13 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 			Lab.execute(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=own",
 					"-addext", "subjectAltName=DNS:*." + this.zone, "-keyout", key, "-out", certificate.toString()));
 			long before = orders();
-			run("ingress", "add-certificate", certificate.toString(), key);
+			run("certificates", "add", certificate.toString(), key);
 			run("ingress", "add", "node3");
 			point(this.shop, node3);
 			serve("web", "node3", this.shop, "--expose 80");
 			Visitor.trusting(Files.readString(certificate)).await(node3, this.shop, "/", "page of web");
 			assertThat(orders()).isEqualTo(before);
-			run("ingress", "remove-certificate", "*." + this.zone);
+			run("certificates", "remove", "*." + this.zone);
 			visitor().await(node3, this.shop, "/", "page of web");
 		}
 		finally {

@@ -85,7 +85,7 @@ class LoadBalancerLabTests extends AbstractIngressLabTests {
 		assertThat(plain("/a")).contains("Location: https://" + this.shop + "/a");
 		visitor().await(node1, this.shop, "/", "page of web");
 		BigInteger first = serial(node1, this.shop);
-		run("domains", "renew", this.shop);
+		run("certificates", "renew", this.shop);
 		await(60).until(() -> !serial(node1, this.shop).equals(first));
 		admit("192.0.2.1, " + addressOf(node3));
 		String forged = "X-Forwarded-For: 192.0.2.1\r\n";

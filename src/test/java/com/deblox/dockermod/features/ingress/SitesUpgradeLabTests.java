@@ -213,18 +213,18 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 	}
 
 	private static void restoreInEachWay(String archive) {
-		run("backup", "--verify", archive);
-		run("restore", archive, "--as", "try");
+		run("backups", "create", "--verify", archive);
+		run("backups", "restore", archive, "--as", "try");
 		assertHasData("try", "saved");
 		assertHasData("books", "later");
 
-		run("restore", archive, "--replace");
+		run("backups", "restore", archive, "--replace");
 		assertHasData("books", "saved");
 
 		OverlayLab.docker("compose -p books down --volumes");
 		await(30).untilAsserted(() -> assertThat(node1.send("GET", "/volumes").json().findValuesAsString("Name"))
 			.doesNotContain("books_data", "books_uploads"));
-		run("restore", archive, "--start");
+		run("backups", "restore", archive, "--start");
 		assertHasData("books", "saved");
 	}
 

@@ -26,8 +26,7 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 	void pathAndCertificatePassOnWithoutALostRequest() throws IOException {
 		SiteCertificate own = IngressBeans.certificate(SiteCertificate.OWN, this.shop, Instant.now());
 		String issuer = Pem.of(List.of(CertificateAuthority.forSites("test").certificate()));
-		run("ingress", "add-certificate",
-				Files.writeString(this.folder.resolve("chain"), own.chain() + issuer).toString(),
+		run("certificates", "add", Files.writeString(this.folder.resolve("chain"), own.chain() + issuer).toString(),
 				Files.writeString(this.folder.resolve("key"), own.key()).toString());
 		run("ingress", "add", "node1");
 		String web = service("web", "", site(""));
@@ -38,7 +37,7 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 			succeed(web, service("api", "sleep 3;", site("/api")));
 			visitor.await(node1, this.shop, "/api/", "page of api");
 			succeed(web);
-			run("ingress", "remove-certificate", this.shop);
+			run("certificates", "remove", this.shop);
 			visitor().await(node1, this.shop, "/api/", "page of web");
 		})).isEmpty();
 	}

@@ -102,15 +102,16 @@ class MoveFoldersLabTests extends LabTests {
 		Files.write(Files.createDirectory(THIRD.resolve("data")).resolve("large"), new byte[3 << 20]);
 		MoveLab.run("node3", "web", "-v " + data + ":/data " + MoveLab.HEALTHY, MoveLab.IDLE);
 		Path tar = OWN.resolve("web.tar");
-		assertThat(Dockermod.run(node2, "backup", "web", "--live", "-o", tar.toString()).status()).isZero();
+		assertThat(Dockermod.run(node2, "backups", "create", "web", "--live", "-o", tar.toString()).status()).isZero();
 		Lab.execute(List.of("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", data.toString()));
 		try {
 			String error = "The disk of " + data + "/large on node1 is full";
 			assertThat(MoveLab.end(node2, MoveLab.begin(node2, MoveLab.order("container", "web", "node1"))).toString())
 				.contains("undone", error);
 			assertThat(MoveLab.onDaemon("node3", "exec web stat -c %s /data/large")).isEqualTo(String.valueOf(3 << 20));
-			assertThat(Dockermod.run(node2, "restore", "--folders", tar.toString(), "node1").err()).contains(error);
-			assertThat(Dockermod.run(node2, "backup", "web", "--stop", "-o", data + "/web.tar").err())
+			assertThat(Dockermod.run(node2, "backups", "restore", "--folders", tar.toString(), "node1").err())
+				.contains(error);
+			assertThat(Dockermod.run(node2, "backups", "create", "web", "--stop", "-o", data + "/web.tar").err())
 				.contains(data + "/web.tar (No space left on device)");
 			assertThat(data).isEmptyDirectory();
 			await(60).until(() -> MoveLab.inspect("node3", "web").at("/State/Running").asBoolean());

@@ -82,7 +82,7 @@ class MoveHostsLabTests extends LabTests {
 			assertThat(last.path("failed").asInt()).isZero();
 		}
 		finally {
-			Dockermod.run(node2, "undrain", "node1");
+			Dockermod.run(node2, "nodes", "undrain", "node1");
 		}
 		assertThat(MoveLab.containers("node1")).isEmpty();
 		assertThat(MoveLab.volumes("node1")).isEmpty();

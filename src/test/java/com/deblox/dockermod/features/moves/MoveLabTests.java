@@ -213,23 +213,23 @@ class MoveLabTests extends LabTests {
 	void restoreBringsBackAWholeBackupOrNothing() throws IOException {
 		List<String> files = oddVolume("node2");
 		Path tar = this.folder.resolve("files.tar");
-		Dockermod backup = Dockermod.run(node1, "backup", "--volume", "files", "-o", tar.toString());
+		Dockermod backup = Dockermod.run(node1, "backups", "create", "--volume", "files", "-o", tar.toString());
 		assertThat(backup.status()).as(backup.toString()).isZero();
 		assertThat(Lab.execute(List.of("tar", "-tf", tar.toString())).lines()).contains("volumes/files/odd/first")
 			.endsWith("manifest.json");
-		assertThat(Dockermod.run(node1, "restore", tar.toString(), "node3").err()).as("the volume exists")
+		assertThat(Dockermod.run(node1, "backups", "restore", tar.toString(), "node3").err()).as("the volume exists")
 			.contains("files");
 		checkOddVolume("node2", files);
 		OverlayLab.docker("volume rm files");
 
 		byte[] whole = Files.readAllBytes(tar);
 		Path half = Files.write(this.folder.resolve("half.tar"), Arrays.copyOf(whole, whole.length / 1024 * 512));
-		Dockermod cutOff = Dockermod.run(node1, "restore", half.toString(), "node3");
+		Dockermod cutOff = Dockermod.run(node1, "backups", "restore", half.toString(), "node3");
 		assertThat(cutOff.status()).as(cutOff.toString()).isPositive();
 		MoveLab.checkOnlyOn("node3", List.of(), List.of());
 		assertThat(MoveLab.oldVolumes("node3")).isEmpty();
 
-		Dockermod restore = Dockermod.run(node1, "restore", tar.toString(), "node3");
+		Dockermod restore = Dockermod.run(node1, "backups", "restore", tar.toString(), "node3");
 		assertThat(restore.status()).as(restore.toString()).isZero();
 		checkOddVolume("node3", files);
 	}

@@ -194,7 +194,7 @@ class NightlyLabTests extends LabTests {
 		await(30).untilAsserted(
 				() -> assertThat(node2.send("GET", "/cluster/problems").toString()).doesNotContain("restore-failed"));
 
-		this.softly.assertThat(dockermod(0, "backups -p shop --format {{.Try}}")).isEqualTo("failed\nworked\n");
+		this.softly.assertThat(dockermod(0, "backups -p shop --format {{.Trial}}")).isEqualTo("failed\nworked\n");
 		node1.send("PUT", "/cluster/secrets/WORD?project=shop", "{\"value\": \"rotated\"}");
 		this.softly.assertThat(dockermod(0, "backups secret shop WORD")).isEqualTo("swordfish");
 		this.softly.assertThat(dockermod(1, "backups secret shop OTHER")).contains("has no secret OTHER");
@@ -216,7 +216,7 @@ class NightlyLabTests extends LabTests {
 			.assertThat(node2.send("POST", "/cluster/backups/lease?holder=next").json().path("acquired").asBoolean())
 			.isFalse();
 		String copy = node1.send("POST", "/cluster/backups/copy?owner=ann&node=node1").json().path("name").asString();
-		dockermod(0, "restore ann/blog node1 --at latest --skip * --as " + copy);
+		dockermod(0, "backups restore ann/blog node1 --at latest --skip * --as " + copy);
 		this.softly.assertThat(node1.send("GET", "/networks/" + copy + "_default").json().toString())
 			.contains("\"Internal\":true", "inhibit_ipv4\":\"true");
 		this.softly.assertThat(node1.send("GET", "/cluster/backups").json().toString()).doesNotContain(copy);

@@ -53,7 +53,7 @@ class NightlyUpgradeLabTests extends AbstractUpgradeLabTests {
 				docker exec wiki-db-1 sh -c 'echo tuesday >/data/day'
 				dockermod backups run --directory .
 				""")).contains("3 of 3 backups are complete").containsPattern("ann/blog +worked");
-		assertThat(shell("dockermod backups -p wiki --directory . --format 'try={{.Try}}'"))
+		assertThat(shell("dockermod backups -p wiki --directory . --format 'try={{.Trial}}'"))
 			.contains("try=worked\ntry=worked");
 
 		assertThat(restoreAfterFire("--at " + monday)).contains("day=monday");

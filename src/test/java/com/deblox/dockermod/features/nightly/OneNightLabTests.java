@@ -80,7 +80,7 @@ class OneNightLabTests extends LabTests {
 			assertThat(dockermod("backups run --directory " + this.folder)).containsPattern("diary +worked");
 			assertThat(MoveLab.containers("node1")).noneMatch((name) -> name.startsWith("try-"));
 			MoveLab.onDaemon("node1", "exec diary-db-1 rm /d/file");
-			dockermod("restore diary --at latest --replace");
+			dockermod("backups restore diary --at latest --replace");
 			assertThat(MoveLab.onDaemon("node1", "exec diary-db-1 cat /d/file")).contains("monday");
 		}
 		finally {
@@ -111,7 +111,7 @@ class OneNightLabTests extends LabTests {
 				.containsPattern("project +ping +complete");
 			List.of("cron", "ping").forEach((name) -> dockermod("projects purge -p " + name + " --volumes --yes"));
 			for (String name : List.of("cron", "ping")) {
-				dockermod("restore " + name + " node2 --at latest --start");
+				dockermod("backups restore " + name + " node2 --at latest --start");
 				assertThat(dockermod("status -p " + name)).contains("@yearly");
 			}
 			dockermod("move cron node3");
@@ -151,7 +151,7 @@ class OneNightLabTests extends LabTests {
 			assertThat(Dockermod.run(node2, "doctor").out()).contains("uploads would lose its backups")
 				.doesNotContain("diary would lose");
 			clear();
-			dockermod("restore uploads node3 --at latest");
+			dockermod("backups restore uploads node3 --at latest");
 			assertThat(MoveLab.onDaemon("node3", "run --rm -v files:/d busybox cat /d/file")).contains("noon");
 		}
 		finally {

@@ -134,13 +134,13 @@ class ScheduleLabTests extends LabTests {
 		await(60).untilAsserted(() -> shop().run("move", "shop", "node2"));
 		assertThat(runs().path("schedules").findValuesAsString("next")).hasSize(1);
 		backUpInFormatThatOlderNodesRefuse(archive);
-		shop().run("restore", archive, "--as", "copy");
+		shop().run("backups", "restore", archive, "--as", "copy");
 		assertThat(DeployLab.names()).filteredOn((name) -> name.startsWith("copy")).containsExactly("copy-web-1");
 		assertThat(node1.send("GET", "/cluster/projects/copy/runs").json().path("schedules").valueStream()).isEmpty();
 		shop().clean();
 		Lab.NODES.forEach((home) -> node1.send("DELETE", "/cluster/projects/copy/files?node=" + home));
 		lab.engines().forEach((engine) -> engine.delete("/images/shop-count?force=1"));
-		new DeployLab(this.folder, node3).run("restore", archive, "node3", "--start");
+		new DeployLab(this.folder, node3).run("backups", "restore", archive, "node3", "--start");
 		awaitRun("count", "succeeded", "node3");
 	}
 
@@ -157,7 +157,7 @@ class ScheduleLabTests extends LabTests {
 	}
 
 	private void backUpInFormatThatOlderNodesRefuse(String archive) {
-		shop().run("backup", "shop", "--live", "-o", archive);
+		shop().run("backups", "create", "shop", "--live", "-o", archive);
 		assertThat(Http.JSON.readTree(Lab.execute(List.of("tar", "-xOf", archive, "manifest.json")))
 			.path("format")
 			.asInt()).isEqualTo(5);

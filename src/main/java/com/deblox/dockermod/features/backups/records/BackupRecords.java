@@ -165,7 +165,8 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	public List<String> findLost() {
 		return lost()
 			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and "
-					+ describe(last.subject(), last) + ": restore it, or give it up with 'dockermod backup --forget "
+					+ describe(last.subject(), last)
+					+ ": restore it, or give it up with 'dockermod backups create --forget "
 					+ last.subject().project().asArguments() + "'")
 			.sorted()
 			.toList();

@@ -87,14 +87,14 @@ class SnapshotLabTests extends LabTests {
 		MoveLab.move(node1, MoveLab.order("project", "shop", "node3"));
 		assertThat(exec(probe)).isEqualTo("one logo.png 70:640 3000000");
 		Path archive = this.folder.resolve("shop.tar");
-		shop.run("backup", "--project", "shop", "--live", "--no-images", "-o", archive.toString());
+		shop.run("backups", "create", "--project", "shop", "--live", "--no-images", "-o", archive.toString());
 		// two chunks of the large file are equal
 		assertThat(Files.size(archive)).isBetween(1_900_000L, 2_100_000L);
 		shop.clean();
 		for (String host : Lab.NODES) {
 			FileSystemUtils.deleteRecursively(lab.folder().resolve(host).resolve("snapshots"));
 		}
-		shop.run("restore", archive.toString(), "node1", "--start");
+		shop.run("backups", "restore", archive.toString(), "node1", "--start");
 		assertThat(exec(probe)).isEqualTo("one logo.png 70:640 3000000");
 		assertThat(MoveLab.volumes("node1")).containsExactly("shop_dockermod-files");
 	}

@@ -158,12 +158,12 @@ class PurgeLabTests extends LabTests {
 		this.shop.write("compose.yaml",
 				"{services: {web: {image: busybox, volumes: ['data:/data'], " + IDLE + "}}, volumes: {data: {}}}");
 		this.shop.deploy("--on", "node3", "--pull", "never", "--from-checkout");
-		this.shop.run("backup", "shop", "--stop", "-o", this.folder.resolve("shop.tar").toString());
+		this.shop.run("backups", "create", "shop", "--stop", "-o", this.folder.resolve("shop.tar").toString());
 		breaks("stop", "node3");
 		await(90).until(() -> node1.stateOf("node3").equals("lost"));
 		assertThat(purge(node1).err()).contains("dockermod nodes unregister node3");
-		this.shop.run("unregister", "node3");
-		String[] backup = { "backup", "--all", "--dry-run", "-o", this.folder.toString() };
+		this.shop.run("nodes", "unregister", "node3");
+		String[] backup = { "backups", "create", "--all", "--dry-run", "-o", this.folder.toString() };
 		await(30).untilAsserted(() -> assertThat(Dockermod.run(node1, backup).toString()).contains("shop was lost"));
 		this.shop.run("projects", "purge", "shop", "--yes");
 		assertThat(this.shop.run("projects")).doesNotContain("shop");

@@ -38,12 +38,12 @@ class SpreadLabTests extends LabTests {
 	@Test
 	void deployWhenAllReplicasShareAHostSpreadsThem() throws IOException {
 		try {
-			List.of("node2", "node3").forEach((host) -> this.shop.run("drain", host));
+			List.of("node2", "node3").forEach((host) -> this.shop.run("nodes", "drain", host));
 			deploy("1");
 			assertThat(problems(node1)).doesNotContain("not-spread");
 		}
 		finally {
-			List.of("node2", "node3").forEach((host) -> this.shop.run("undrain", host));
+			List.of("node2", "node3").forEach((host) -> this.shop.run("nodes", "undrain", host));
 		}
 		await(30).untilAsserted(
 				() -> assertThat(problems(node2)).contains("not-spread", "web runs only on node1", "--force-recreate"));
