@@ -1,8 +1,12 @@
 package com.deblox.dockermod.cluster.replication;
 
+import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,6 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.LocalCopy;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.TaskHandlers;
@@ -21,17 +28,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A map of the cluster that each node has in memory and in a {@link SealedFile}, so one
  * node is enough to keep it. The newest value of a key wins, and all nodes choose the
  * same one of two values with equal times. Thread-safe.
+ * <p>
+ * The map gives each value its time, and ignores the one that the value comes with. Each
+ * change waits until all nodes have it, or a newer one. It holds even if the disk refuses
+ * it, and the map tries the disk again each minute. The change then throws only if a
+ * value has a {@link Value#diskNeed}.
  *
  * @param <V> the type of the values, whose JSON is the format between nodes and on disks
  */
 public final class DurableMap<V extends DurableMap.Value> {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableMap.class);
+
+	/** A change that adds this much wins over each amendment of the same value. */
+	private static final int LEAD = 2;
 
 	private final MirroredMap<String> map;
 
@@ -40,6 +56,10 @@ public final class DurableMap<V extends DurableMap.Value> {
 	private final SealedFile file;
 
 	private final Class<V> type;
+
+	private final NodeName self;
+
+	private final InstantSource clock;
 
 	/**
 	 * The newest values. Entries stay here when the shared map loses them, as in a merge.
@@ -70,11 +90,14 @@ public final class DurableMap<V extends DurableMap.Value> {
 	 * Reads the file and the shared map. Blocks.
 	 * @param name the name of the shared map
 	 */
-	public DurableMap(HazelcastInstance hazelcast, TaskHandlers handlers, String name, SealedFile file, Class<V> type) {
+	public DurableMap(HazelcastInstance hazelcast, TaskHandlers handlers, String name, SealedFile file, Class<V> type,
+			NodeName self, InstantSource clock) {
 		this.map = new MirroredMap<>(hazelcast, name);
 		this.barrier = new WriteBarrier(hazelcast, handlers, this.map);
 		this.file = file;
 		this.type = type;
+		this.self = self;
+		this.clock = clock;
 		file.read().forEach((json) -> learn(json, false));
 		this.unsaved.clear();
 		this.map.addListener((key, before, now) -> {
@@ -108,19 +131,79 @@ public final class DurableMap<V extends DurableMap.Value> {
 		return this.texts.getOrDefault(key, "").length();
 	}
 
+	/** Stores a new fact, which wins over all that has happened before. */
+	public void write(V value) {
+		write(List.of(value));
+	}
+
+	/** Stores new facts with different keys. A full disk leaves none of them out. */
+	public void write(List<V> values) {
+		Map<String, String> stamped = new LinkedHashMap<>();
+		for (V value : values) {
+			V before = this.newest.get(value.key());
+			stamped.put(value.key(),
+					stamp(value, Math.max(this.clock.millis(), (before != null) ? before.changed() + LEAD : 0)));
+		}
+		if (!stamped.isEmpty()) {
+			store(stamped);
+			values.forEach(this::requireOnDisk);
+		}
+	}
+
 	/**
-	 * Stores a value, and waits until all nodes have it, or a newer one.
-	 * @return whether it is on the disk of this node
+	 * Replaces only a value that the caller has seen, and loses against any new fact
+	 * since then. It adds a millisecond, so the time of that value still says when it
+	 * happened.
 	 */
-	public boolean put(V value) {
-		String json = JsonMapper.shared().writeValueAsString(value);
-		learn(json, false);
-		boolean isOnDisk = save();
-		offer(value.key(), json, this.map.get(value.key()), true);
-		this.map.reload(Set.of(value.key()));
-		this.barrier.written(List.of(value.key()));
+	public void amend(V seen, V next) {
+		storeAt(next, seen.changed() + 1);
+	}
+
+	/**
+	 * Like {@link #amend}, but also wins over another node's amendment of the same value.
+	 * @return the value with its time
+	 */
+	public V overrule(V seen, V next) {
+		return Objects.requireNonNull(parse(storeAt(next, seen.changed() + LEAD)));
+	}
+
+	private String storeAt(V value, long time) {
+		String json = stamp(value, time);
+		store(Map.of(value.key(), json));
+		requireOnDisk(value);
+		return json;
+	}
+
+	private static String stamp(Value value, long time) {
+		ObjectNode json = JsonMapper.shared().valueToTree(value);
+		return JsonMapper.shared().writeValueAsString(json.put("changed", time));
+	}
+
+	/** Stores the JSON of some keys as it is, and waits for the other nodes. */
+	void store(Map<String, String> values) {
+		values.values().forEach((json) -> learn(json, false));
+		save();
+		values.forEach((key, json) -> offer(key, json, this.map.get(key), true));
+		awaitOthers(Set.copyOf(values.keySet()));
+	}
+
+	private void awaitOthers(Set<String> keys) {
+		this.map.reload(keys);
+		this.barrier.written(keys);
 		this.barrier.await();
-		return isOnDisk;
+	}
+
+	/** Throws if a value of this map needs the disk, and that still refuses it. */
+	public void requireOnDisk(V value) {
+		Optional.ofNullable(value.diskNeed()).flatMap(this::findFailure).ifPresent((message) -> {
+			throw new EngineException(ErrorCode.INTERNAL, this.self, message);
+		});
+	}
+
+	/** Returns the message of a need if the disk lacks a value, and still refuses it. */
+	public Optional<String> findFailure(DiskNeed need) {
+		return ((need.needsFolder() || this.file.isStored()) && !save())
+				? Optional.of(need.message() + " " + this.self + " " + this.file.failure()) : Optional.empty();
 	}
 
 	/** Returns the JSON of the values of some keys. Blocks. */
@@ -143,16 +226,10 @@ public final class DurableMap<V extends DurableMap.Value> {
 			.map(Value::key)
 			.toList();
 		exported.forEach((json) -> learn(json, false));
-		boolean isOnDisk;
-		synchronized (this) {
-			this.unsaved.addAll(keys);
-			isOnDisk = save();
-		}
+		boolean isSaved = save();
 		restore();
-		this.map.reload(Set.copyOf(keys));
-		this.barrier.written(keys);
-		this.barrier.await();
-		return isOnDisk && keys.size() == exported.size();
+		awaitOthers(Set.copyOf(keys));
+		return isSaved && keys.size() == exported.size();
 	}
 
 	/**
@@ -163,19 +240,6 @@ public final class DurableMap<V extends DurableMap.Value> {
 		if (!this.map.shared().values().stream().filter((json) -> learn(json, true)).toList().isEmpty()) {
 			save();
 		}
-	}
-
-	/** Whether this node has a folder for its state. */
-	public boolean isStored() {
-		return this.file.isStored();
-	}
-
-	/**
-	 * Says why a value is not on the disk, as a phrase that follows the name of this node
-	 * in a message.
-	 */
-	public String failure() {
-		return this.file.failure();
 	}
 
 	private boolean learn(String json, boolean isReceived) {
@@ -213,15 +277,18 @@ public final class DurableMap<V extends DurableMap.Value> {
 		}
 	}
 
-	/** Changes that come during a write share the next one. */
-	private synchronized boolean save() {
+	/**
+	 * Changes that come during a write share the next one.
+	 * @return whether the file has all values
+	 */
+	synchronized boolean save() {
 		this.isSavePending.set(false);
 		Map<String, String> changed = new HashMap<>();
 		for (String key : List.copyOf(this.unsaved)) {
 			this.unsaved.remove(key);
 			changed.compute(key, (same, none) -> this.texts.get(key));
 		}
-		if (!changed.isEmpty()) {
+		if (!changed.isEmpty() || !this.isOnDisk) {
 			this.hasOldValues = this.file.append(changed);
 			this.isOnDisk = this.hasOldValues || this.file.write(Map.copyOf(this.texts));
 		}
@@ -324,9 +391,14 @@ public final class DurableMap<V extends DurableMap.Value> {
 
 		/**
 		 * The time of the change, in milliseconds since 1970. It orders the values of a
-		 * key.
+		 * key. The map sets it in the JSON, where it must have this name.
 		 */
 		long changed();
+
+		/** Returns {@code null} if the memory of the nodes is enough for a while. */
+		default @Nullable DiskNeed diskNeed() {
+			return null;
+		}
 
 	}
 

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cluster.replication;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.ClusterState;
 import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
@@ -39,6 +41,10 @@ public final class DurableMaps implements ClusterState, AutoCloseable {
 
 	private final ClusterSecret secret;
 
+	private final NodeName self;
+
+	private final Clock clock;
+
 	private final List<DurableMap<?>> opened = new CopyOnWriteArrayList<>();
 
 	private final Map<String, BackedUp> backedUp = new ConcurrentHashMap<>();
@@ -50,12 +56,14 @@ public final class DurableMaps implements ClusterState, AutoCloseable {
 		.startIdle();
 
 	DurableMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Membership membership, StateFiles files,
-			ClusterSecret secret) {
+			ClusterSecret secret, NodeName self, Clock clock) {
 		this.hazelcast = hazelcast;
 		this.handlers = handlers;
 		this.membership = membership;
 		this.files = files;
 		this.secret = secret;
+		this.self = self;
+		this.clock = clock;
 	}
 
 	/**
@@ -63,7 +71,8 @@ public final class DurableMaps implements ClusterState, AutoCloseable {
 	 * @param name the name of the shared map, and of the file
 	 */
 	public <V extends DurableMap.Value> DurableMap<V> open(String name, Class<V> type) {
-		DurableMap<V> map = new DurableMap<>(this.hazelcast, this.handlers, name, file(name), type);
+		DurableMap<V> map = new DurableMap<>(this.hazelcast, this.handlers, name, file(name), type, this.self,
+				this.clock);
 		this.opened.add(map);
 		this.membership.maintain(map.mirror(), (value) -> false, map::restore);
 		map.restore();

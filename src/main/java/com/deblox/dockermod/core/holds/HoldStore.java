@@ -101,12 +101,10 @@ final class HoldStore {
 
 	/** Never fails: {@link #share} makes up for a cluster that does not answer. */
 	void write(int slot, ProjectChange change, HoldRecord.State state, long since, String trouble) {
-		HoldRecord before = this.map.copy().get(this.self + "/" + slot);
 		// the hold of a client that has left must end, too
 		boolean isInterrupted = Thread.interrupted();
 		try {
-			this.map.put(new HoldRecord(this.self.value(), slot, change, state, since,
-					Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0),
+			this.map.write(new HoldRecord(this.self.value(), slot, change, state, since, 0,
 					trouble.substring(0, Math.min(trouble.length(), LONGEST_TROUBLE))));
 		}
 		catch (HazelcastException | HazelcastInstanceNotActiveException ex) {

@@ -56,7 +56,7 @@ public record LostPart(String node, String daemon, String owner, String name, lo
 		return with(this.containers.stream()
 			.map((one) -> new Container(one.id(), one.name(), one.service(), one.ran(),
 					one.replaced() || isReplaced.test(one)))
-			.toList(), this.data, this.state, this.setAside, this.changed);
+			.toList(), this.data, this.state, this.setAside);
 	}
 
 	/** Whether the host has the only copy of some data of a container. */
@@ -69,25 +69,20 @@ public record LostPart(String node, String daemon, String owner, String name, lo
 				this.data.stream()
 					.map((one) -> new Data(one.source(), one.services(), one.missing() && !isSettled.test(one)))
 					.toList(),
-				this.state, this.setAside, this.changed);
+				this.state, this.setAside);
 	}
 
 	public LostPart in(State state) {
-		return with(this.containers, this.data, state, this.setAside, this.changed);
+		return with(this.containers, this.data, state, this.setAside);
 	}
 
 	public LostPart withSetAside(List<String> setAside) {
-		return with(this.containers, this.data, this.state, setAside, this.changed);
+		return with(this.containers, this.data, this.state, setAside);
 	}
 
-	LostPart at(long changed) {
-		return with(this.containers, this.data, this.state, this.setAside, changed);
-	}
-
-	private LostPart with(List<Container> containers, List<Data> data, State state, List<String> setAside,
-			long changed) {
+	private LostPart with(List<Container> containers, List<Data> data, State state, List<String> setAside) {
 		return new LostPart(this.node, this.daemon, this.owner, this.name, this.lost, this.home, this.survivors,
-				this.otherHomes, containers, data, state, setAside, changed);
+				this.otherHomes, containers, data, state, setAside, this.changed);
 	}
 
 	/** A container of the host. Outside projects, its name stands for its service. */

@@ -51,8 +51,6 @@ public final class LostParts {
 
 	private final ResourceIndex resources;
 
-	private final Clock clock;
-
 	/** The part of each container, by its short id. */
 	private final Map<String, LostPart> byId = new ConcurrentHashMap<>();
 
@@ -62,7 +60,7 @@ public final class LostParts {
 		this.nodes = nodes;
 		this.containers = containers;
 		this.resources = resources;
-		this.clock = clock;
+
 		map.expire((part) -> part.state() == LostPart.State.RETURNED && part.setAside().isEmpty()
 				&& part.changed() < clock.millis() - KEPT.toMillis());
 		map.copy().addListener((key, before, now) -> {
@@ -269,7 +267,7 @@ public final class LostParts {
 	public synchronized void add(LostPart part) {
 		LostPart before = this.map.copy().get(part.key());
 		if (before == null) {
-			this.map.put(part.at(this.clock.millis()));
+			this.map.write(part);
 		}
 		else if (!before.state().equals(LostPart.State.REPLACED) || !competes(before)) {
 			decide(before, part.withSetAside(before.setAside()));
@@ -327,19 +325,18 @@ public final class LostParts {
 
 	private boolean decide(LostPart before, LostPart next) {
 		if (!next.equals(before)) {
-			this.map.put(next.at(Math.max(this.clock.millis(), before.changed() + 2)));
+			this.map.write(next);
 		}
 		return !next.equals(before);
 	}
 
 	/**
-	 * Stores what a node has seen. It adds only a millisecond, so that a restore or a
-	 * deploy at the same moment wins.
+	 * Stores what a node has seen. A restore or a deploy at the same moment wins.
 	 * @return the part as it is now
 	 */
 	public synchronized LostPart observe(LostPart before, LostPart next) {
 		if (!next.equals(before) && before.equals(this.map.copy().get(before.key()))) {
-			this.map.put(next.at(before.changed() + 1));
+			this.map.amend(before, next);
 		}
 		return Objects.requireNonNullElse(this.map.copy().get(before.key()), before);
 	}

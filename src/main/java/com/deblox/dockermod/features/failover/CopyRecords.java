@@ -183,7 +183,7 @@ final class CopyRecords {
 	void put(CopyRecord copy) {
 		CopyRecord before = this.map.copy().get(copy.key());
 		if (before == null || !before.equals(copy.at(before.changed()))) {
-			this.map.put(copy.at(Math.max(now(), (before != null) ? before.changed() + 1 : 0)));
+			this.map.write(copy);
 		}
 	}
 

@@ -132,14 +132,14 @@ final class Leftovers {
 			// give the container up, or its failover policy would bring it back
 			this.copies.put(copy.forgotten(this.copies.now()));
 		}
-		this.map.put(new Leftover(Leftover.Kind.CONTAINER, container.id(), String.join(", ", container.names()),
-				container.node().value(), container.owner(), this.copies.now()));
+		this.map.write(new Leftover(Leftover.Kind.CONTAINER, container.id(), String.join(", ", container.names()),
+				container.node().value(), container.owner(), 0));
 		this.containers.remove(container.node(), container.id());
 	}
 
 	void addNetwork(ResourceEntry network) {
-		this.map.put(new Leftover(Leftover.Kind.NETWORK, Objects.requireNonNull(network.network()).id(), network.name(),
-				network.node().value(), network.owner(), this.copies.now()));
+		this.map.write(new Leftover(Leftover.Kind.NETWORK, Objects.requireNonNull(network.network()).id(),
+				network.name(), network.node().value(), network.owner(), 0));
 		this.resources.removeNetwork(network);
 	}
 

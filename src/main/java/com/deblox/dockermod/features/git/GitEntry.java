@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.git;
 
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,15 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record GitEntry(String key, long changed, @Nullable GitSource source, @Nullable Mode mode,
 		@Nullable GitCheck check) implements DurableMap.Value {
+
+	static GitEntry deleted(String key) {
+		return new GitEntry(key, 0, null, null, null);
+	}
+
+	@Override
+	public DiskNeed diskNeed() {
+		return DiskNeed.ifStored("A restart of all nodes can undo this change of a followed branch, because");
+	}
 
 	/**
 	 * What people have decided last.

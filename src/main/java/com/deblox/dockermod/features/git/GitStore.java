@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.git;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,6 @@ import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
 import com.deblox.dockermod.server.web.BadRequests;
-import org.jspecify.annotations.Nullable;
 
 /** Stores the followed branches on all nodes, encrypted. Thread-safe. */
 final class GitStore implements ProjectRecords {
@@ -97,38 +97,48 @@ final class GitStore implements ProjectRecords {
 	}
 
 	void connect(GitSource source) {
-		pause(source, "");
-		put(SOURCE + source.name().key(), source, null, null);
+		this.map
+			.write(List.of(modeEntry(source, ""), new GitEntry(SOURCE + source.name().key(), 0, source, null, null)));
 	}
 
 	/** Pauses a project, or resumes it if the cause is empty. */
 	void pause(GitSource source, String cause) {
-		put(MODE + source.name().key(), null, new GitEntry.Mode(source.id(), this.clock.millis(), cause), null);
+		this.map.write(modeEntry(source, cause));
+	}
+
+	/** Pauses a project, and notes that its last commit no longer runs. */
+	void supersede(Followed followed, String cause) {
+		GitCheck check = followed.check();
+		List<GitEntry> entries = new ArrayList<>();
+		check.attemptIn(GitCheck.State.DEPLOYED)
+			.map((last) -> check.with(check.seen(), last.ended(GitCheck.State.SUPERSEDED, "")))
+			.ifPresent((next) -> entries.add(checkEntry(followed.source().name(), next)));
+		if (!followed.isPaused()) {
+			entries.add(modeEntry(followed.source(), cause));
+		}
+		this.map.write(entries);
 	}
 
 	void note(ProjectName project, GitCheck check) {
-		put(CHECK + project.key(), null, null, check);
+		this.map.write(checkEntry(project, check));
 	}
 
 	/** The check of a deploy that still builds stays, so that it can be refused. */
 	@Override
 	public void forget(ProjectName project) {
-		if (find(project).isPresent()) {
-			put(SOURCE + project.key(), null, null, null);
-			put(MODE + project.key(), null, null, null);
-		}
+		List<String> kinds = new ArrayList<>(find(project).isPresent() ? List.of(SOURCE, MODE) : List.of());
 		findCheck(project).filter((check) -> check.attemptIn(GitCheck.State.RUNNING).isEmpty())
-			.ifPresent((check) -> put(CHECK + project.key(), null, null, null));
+			.ifPresent((check) -> kinds.add(CHECK));
+		this.map.write(kinds.stream().map((kind) -> GitEntry.deleted(kind + project.key())).toList());
 	}
 
-	private void put(String key, @Nullable GitSource source, GitEntry.@Nullable Mode mode, @Nullable GitCheck check) {
-		GitEntry before = this.map.copy().get(key);
-		long now = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
-		if (!this.map.put(new GitEntry(key, now, source, mode, check)) && this.map.isStored()) {
-			throw new EngineException(ErrorCode.INTERNAL, null,
-					"A restart of all nodes can undo this change of a followed branch, because this node "
-							+ this.map.failure());
-		}
+	private GitEntry modeEntry(GitSource source, String cause) {
+		return new GitEntry(MODE + source.name().key(), 0, null,
+				new GitEntry.Mode(source.id(), this.clock.millis(), cause), null);
+	}
+
+	private static GitEntry checkEntry(ProjectName project, GitCheck check) {
+		return new GitEntry(CHECK + project.key(), 0, null, null, check);
 	}
 
 }

@@ -54,21 +54,12 @@ record Precedence(GitStore store, ProjectStates states, LostParts losses) implem
 				.ifPresent((last) -> this.store.note(source.name(), followed.check().with("", last.withoutDigest())));
 		}
 		else {
-			followed.check()
-				.attemptIn(GitCheck.State.DEPLOYED)
-				.ifPresent((last) -> this.store.note(source.name(),
-						followed.check().with(followed.check().seen(), last.ended(GitCheck.State.SUPERSEDED, ""))));
-			pause(change, followed, output);
-		}
-	}
-
-	private void pause(Change change, Followed followed, Consumer<String> output) {
-		GitSource source = followed.source();
-		if (!followed.isPaused()) {
-			this.store.pause(source, "a " + change.kind().name().toLowerCase(Locale.ROOT) + " by " + change.by());
-			output.accept(
-					"Pushes to " + source.branch() + " no longer deploy the project, so that they do not undo this. "
-							+ source.command("resume") + " ends the pause.");
+			this.store.supersede(followed, "a " + change.kind().name().toLowerCase(Locale.ROOT) + " by " + change.by());
+			if (!followed.isPaused()) {
+				output.accept("Pushes to " + source.branch()
+						+ " no longer deploy the project, so that they do not undo this. " + source.command("resume")
+						+ " ends the pause.");
+			}
 		}
 	}
 

@@ -160,12 +160,8 @@ class IngressController {
 					body.path("key").asString(), this.clock.instant());
 			String name = certificate.names().getFirst();
 			this.store.checkReplacement(certificate.names(), this.sites.domains());
-			this.store.orders().end(name);
-			this.store.putOwn(name, certificate);
-			this.sites.domains()
-				.stream()
-				.filter(certificate::covers)
-				.forEach((domain) -> this.store.putAttempt(domain, null));
+			this.store.putOwn(name, certificate,
+					this.sites.domains().stream().filter(certificate::covers).toArray(String[]::new));
 			return ShownCertificate.of(certificate, null);
 		}
 		catch (IngressException ex) {
@@ -187,7 +183,6 @@ class IngressController {
 				throw new EngineException(ErrorCode.CONFLICT, null, "The site " + wildcard
 						+ " needs this certificate: remove its containers first, or replace the certificate with 'dockermod certificates order' or 'add'");
 			});
-		this.store.orders().end(name);
 		this.store.putOwn(name, null);
 		return show(List.of());
 	}

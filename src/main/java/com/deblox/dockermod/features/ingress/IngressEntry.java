@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
@@ -26,14 +27,19 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 		@Nullable Middleware middleware, @Nullable TrustedProxies trusted,
 		@Nullable DnsOrder order) implements DurableMap.Value {
 
-	static IngressEntry of(String key, long changed, @Nullable Object value) {
-		return new IngressEntry(key, changed, (value instanceof String host) ? host : null,
+	static IngressEntry of(String key, @Nullable Object value) {
+		return new IngressEntry(key, 0, (value instanceof String host) ? host : null,
 				(value instanceof Account account) ? account : null, (value instanceof Report report) ? report : null,
 				(value instanceof SiteCertificate certificate) ? certificate : null,
 				(value instanceof Attempt attempt) ? attempt : null, (value instanceof Grant grant) ? grant : null,
 				(value instanceof Middleware middleware) ? middleware : null,
 				(value instanceof TrustedProxies trusted) ? trusted : null,
 				(value instanceof DnsOrder order) ? order : null);
+	}
+
+	@Override
+	public @Nullable DiskNeed diskNeed() {
+		return IngressStore.isSetting(this.key) ? DiskNeed.ofSetting("the ingress") : null;
 	}
 
 	/**

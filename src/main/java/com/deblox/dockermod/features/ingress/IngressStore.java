@@ -69,6 +69,11 @@ final class IngressStore {
 		return Stream.of(HOST, REPORT, ATTEMPT, StoredOrders.ATTEMPT).noneMatch(key::startsWith);
 	}
 
+	/** Whether an entry is more than what the nodes can find out or order again. */
+	static boolean isSetting(String key) {
+		return Stream.of(REPORT, ISSUED, ATTEMPT).noneMatch(key::startsWith);
+	}
+
 	/** The listener must not block. */
 	void onChange(Runnable listener) {
 		this.map.copy().addListener((key, before, now) -> listener.run());
@@ -95,11 +100,14 @@ final class IngressStore {
 	/** Adds ingress hosts. Without an address, the account keeps its contact. */
 	synchronized void addHosts(List<NodeName> hosts, @Nullable String email) {
 		Account before = account();
+		List<IngressEntry> entries = new ArrayList<>();
 		if (before == null || email != null) {
 			Account account = (before != null) ? before : Account.create();
-			putOnDisk(ACCOUNT, new Account(Objects.toString(email, ""), account.publicKey(), account.privateKey()));
+			entries.add(IngressEntry.of(ACCOUNT,
+					new Account(Objects.toString(email, ""), account.publicKey(), account.privateKey())));
 		}
-		hosts.forEach((host) -> putOnDisk(HOST + host, host.value()));
+		hosts.forEach((host) -> entries.add(IngressEntry.of(HOST + host, host.value())));
+		put(entries);
 	}
 
 	/**
@@ -109,11 +117,14 @@ final class IngressStore {
 	synchronized void replaceKeys() {
 		Account before = account();
 		Account next = Account.create();
-		putOnDisk(ACCOUNT, new Account((before != null) ? before.email() : "", next.publicKey(), next.privateKey()));
+		List<IngressEntry> entries = new ArrayList<>();
+		entries.add(IngressEntry.of(ACCOUNT,
+				new Account((before != null) ? before.email() : "", next.publicKey(), next.privateKey())));
 		all(ISSUED, (entry) -> (entry.certificate() != null) ? entry.key().substring(ISSUED.length()) : null)
 			.filter((domain) -> attempt(domain) == null)
-			.forEach((domain) -> putOnDisk(ATTEMPT + domain, new Attempt(0, 0, null, null)));
-		orders().replaceKeys();
+			.forEach((domain) -> entries.add(IngressEntry.of(ATTEMPT + domain, new Attempt(0, 0, null, null))));
+		entries.addAll(orders().withNewKeys());
+		put(entries);
 	}
 
 	StoredOrders orders() {
@@ -121,7 +132,7 @@ final class IngressStore {
 	}
 
 	void removeHost(NodeName host) {
-		putOnDisk(HOST + host, null);
+		put(HOST + host, null);
 	}
 
 	@Nullable Account account() {
@@ -134,7 +145,7 @@ final class IngressStore {
 	}
 
 	void putTrusted(TrustedProxies trusted) {
-		putOnDisk(TRUSTED, trusted);
+		put(TRUSTED, trusted);
 	}
 
 	Stream<Grant> grants() {
@@ -161,7 +172,7 @@ final class IngressStore {
 
 	/** Grants a name, or takes it back if there is no owner. */
 	void putGrant(String name, @Nullable String owner) {
-		putOnDisk(GRANT + name, (owner != null) ? new Grant(name, owner) : null);
+		put(GRANT + name, (owner != null) ? new Grant(name, owner) : null);
 	}
 
 	Stream<Middleware> middlewares() {
@@ -174,7 +185,7 @@ final class IngressStore {
 
 	/** Sets a middleware, or removes it if there is no definition. */
 	void putMiddleware(String name, @Nullable String definition) {
-		putOnDisk(MIDDLEWARE + name, (definition != null) ? new Middleware(name, definition) : null);
+		put(MIDDLEWARE + name, (definition != null) ? new Middleware(name, definition) : null);
 	}
 
 	/** Whether a certificate for a domain stays within the limit of its grant. */
@@ -281,9 +292,21 @@ final class IngressStore {
 		}
 	}
 
-	/** Sets or removes an administrator's certificate, by its first name. */
-	void putOwn(String name, @Nullable SiteCertificate certificate) {
-		putOnDisk(OWN + name, certificate);
+	/**
+	 * Sets or removes an administrator's certificate, by its first name. That ends its
+	 * order, and the attempts of some domains.
+	 */
+	void putOwn(String name, @Nullable SiteCertificate certificate, String... domains) {
+		List<IngressEntry> entries = new ArrayList<>(orders().ending(name));
+		entries.add(ownEntry(name, certificate));
+		Stream.of(domains)
+			.filter((domain) -> attempt(domain) != null)
+			.forEach((domain) -> entries.add(IngressEntry.of(ATTEMPT + domain, null)));
+		put(entries);
+	}
+
+	static IngressEntry ownEntry(String name, @Nullable SiteCertificate certificate) {
+		return IngressEntry.of(OWN + name, certificate);
 	}
 
 	void putIssued(String domain, SiteCertificate certificate) {
@@ -317,18 +340,12 @@ final class IngressStore {
 		return values.stream();
 	}
 
-	void putOnDisk(String key, @Nullable Object value) {
-		if (!put(key, value)) {
-			throw new EngineException(ErrorCode.INTERNAL, this.self,
-					"The change may be incomplete, and a restart of all nodes can undo it, because " + this.self + " "
-							+ this.map.failure());
-		}
+	void put(String key, @Nullable Object value) {
+		this.map.write(IngressEntry.of(key, value));
 	}
 
-	private boolean put(String key, @Nullable Object value) {
-		IngressEntry before = this.map.copy().get(key);
-		return this.map.put(IngressEntry.of(key,
-				Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0), value));
+	void put(List<IngressEntry> entries) {
+		this.map.write(entries);
 	}
 
 }

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,44 +34,46 @@ record StoredOrders(IngressStore store) {
 
 	/** It also replaces an order that has the same names with another first one. */
 	void put(DnsOrder order, SiteCertificate certificate) {
-		this.store.putOwn(order.name(), certificate);
-		this.store.putOnDisk(ORDER + order.name(), order);
-		this.store.putOnDisk(ATTEMPT + order.name(), null);
+		List<IngressEntry> entries = new ArrayList<>(List.of(IngressStore.ownEntry(order.name(), certificate),
+				IngressEntry.of(ORDER + order.name(), order), IngressEntry.of(ATTEMPT + order.name(), null)));
 		all()
 			.filter((other) -> !other.name().equals(order.name())
 					&& Set.copyOf(other.names()).equals(Set.copyOf(order.names())))
 			.forEach((other) -> {
-				end(other.name());
-				this.store.putOwn(other.name(), null);
+				entries.addAll(ending(other.name()));
+				entries.add(IngressStore.ownEntry(other.name(), null));
 			});
+		this.store.put(entries);
 	}
 
 	void putRenewed(DnsOrder order, SiteCertificate certificate) {
 		if (isCurrent(order)) {
-			this.store.putOwn(order.name(), certificate);
-			this.store.putOnDisk(ATTEMPT + order.name(), null);
+			this.store.put(List.of(IngressStore.ownEntry(order.name(), certificate),
+					IngressEntry.of(ATTEMPT + order.name(), null)));
 		}
 	}
 
-	/** Forgets an order with its credentials, if there is one. Its certificate stays. */
-	void end(String name) {
-		if (find(name) != null) {
-			this.store.putOnDisk(ORDER + name, null);
-			this.store.putOnDisk(ATTEMPT + name, null);
-		}
+	/** Returns the entries that forget an order with its credentials, if there is one. */
+	List<IngressEntry> ending(String name) {
+		return (find(name) == null) ? List.of()
+				: List.of(IngressEntry.of(ORDER + name, null), IngressEntry.of(ATTEMPT + name, null));
 	}
 
 	/** Asks for a renewal now, also during a pause. */
 	void renew(DnsOrder order) {
-		Attempt before = attempt(order);
-		putAttempt(order, new Attempt((before != null) ? before.orders() : 0, 0, null, null));
+		putAttempt(order, dueAttempt(order));
 	}
 
-	void replaceKeys() {
-		all().map(DnsOrder::withNewAccount).forEach((order) -> {
-			this.store.putOnDisk(ORDER + order.name(), order);
-			renew(order);
-		});
+	private Attempt dueAttempt(DnsOrder order) {
+		Attempt before = attempt(order);
+		return new Attempt((before != null) ? before.orders() : 0, 0, null, null);
+	}
+
+	/** Returns the entries that give each order a new account, and renew it. */
+	List<IngressEntry> withNewKeys() {
+		return all().flatMap((order) -> Stream.of(IngressEntry.of(ORDER + order.name(), order.withNewAccount()),
+				IngressEntry.of(ATTEMPT + order.name(), dueAttempt(order))))
+			.toList();
 	}
 
 	@Nullable Attempt attempt(DnsOrder order) {
@@ -80,7 +84,7 @@ record StoredOrders(IngressStore store) {
 	boolean putAttempt(DnsOrder order, Attempt attempt) {
 		boolean isCurrent = isCurrent(order);
 		if (isCurrent) {
-			this.store.putOnDisk(ATTEMPT + order.name(), attempt);
+			this.store.put(ATTEMPT + order.name(), attempt);
 		}
 		return isCurrent;
 	}

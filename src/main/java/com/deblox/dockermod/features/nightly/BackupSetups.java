@@ -63,19 +63,19 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 			this.records.setups()
 				.stream()
 				.filter(this::isGone)
-				.forEach((gone) -> this.records.change(gone.subject(), (last) -> changed(last, now, 0, null)));
+				.forEach((gone) -> this.records.write(gone.subject(), (last) -> changed(last, 0, null)));
 		}
-		this.records.change(new BackupSubject("host", self(), "", ""), (last) -> {
+		this.records.write(new BackupSubject("host", self(), "", ""), (last) -> {
 			boolean isOwn = last.setup() != null && !isGone(last);
-			return changed(last, now, fields.has("storage") ? now : isOwn ? last.completed() : 0,
+			return changed(last, fields.has("storage") ? now : isOwn ? last.completed() : 0,
 					isDisabled ? null
 							: changed(isOwn ? setupOf(last) : new BackupRecord.Setup("", now, 0, "", Map.of(), null),
 									fields, now));
 		});
 	}
 
-	private static BackupRecord changed(BackupRecord last, long now, long used, BackupRecord.@Nullable Setup setup) {
-		return new BackupRecord(last.subject(), Math.max(now, last.changed() + 1), used, "", null, null, null, setup);
+	private static BackupRecord changed(BackupRecord last, long used, BackupRecord.@Nullable Setup setup) {
+		return new BackupRecord(last.subject(), 0, used, "", null, null, null, setup);
 	}
 
 	private BackupRecord.Setup changed(BackupRecord.Setup before, JsonNode fields, long now) {

@@ -44,13 +44,16 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	}
 
 	void expect(boolean expected) {
-		this.records.change(BackupSubject.CLUSTER, (last) -> {
+		BackupRecord.Nightly known = this.records.get(BackupSubject.CLUSTER).nightly();
+		if (known != null && known.expected() == expected) {
+			return;
+		}
+		this.records.write(BackupSubject.CLUSTER, (last) -> {
 			BackupRecord.Nightly before = Objects.requireNonNullElseGet(last.nightly(),
-					() -> new BackupRecord.Nightly(randomId(), !expected, List.of(), Map.of(), null));
-			return (before.expected() == expected) ? last
-					: new BackupRecord(last.subject(), Math.max(this.clock.millis(), last.changed() + 1),
-							last.completed(), "", null, null, new BackupRecord.Nightly(before.cluster(), expected,
-									before.copies(), before.successors(), before.recovery()));
+					() -> new BackupRecord.Nightly(randomId(), expected, List.of(), Map.of(), null));
+			return last.withoutError()
+				.with(new BackupRecord.Nightly(before.cluster(), expected, before.copies(), before.successors(),
+						before.recovery()));
 		});
 	}
 
@@ -117,7 +120,7 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	}
 
 	private void change(UnaryOperator<BackupRecord.Nightly> change) {
-		this.records.change(BackupSubject.CLUSTER, (last) -> {
+		this.records.amend(BackupSubject.CLUSTER, (last) -> {
 			if (last.nightly() == null) {
 				throw new EngineException(ErrorCode.CONFLICT, null,
 						"The cluster has no nightly backup: run 'dockermod backups setup' first");
@@ -130,18 +133,17 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	 * A night exports the cluster before it ends, so with the result of the night before.
 	 */
 	void forgetImportedFailure() {
-		this.records.change(BackupSubject.CLUSTER, (last) -> new BackupRecord(last.subject(), last.changed() + 1,
-				last.completed(), "", last.daemon(), last.restore(), last.nightly()));
+		this.records.amend(BackupSubject.CLUSTER, BackupRecord::withoutError);
 	}
 
 	void ended(String error) {
 		if (!clusterId().isEmpty()) {
-			this.records.change(BackupSubject.CLUSTER, (last) -> last.ended(this.clock.millis(), error, null));
+			this.records.write(BackupSubject.CLUSTER, (last) -> last.ended(this.clock.millis(), error, null));
 		}
 	}
 
 	void restored(BackupSubject subject, boolean worked, String error, String untried) {
-		this.records.change(subject, (last) -> last.restored(this.clock.millis(), worked, error, untried));
+		this.records.noteRestore(subject, worked, error, untried);
 		BackupRecord.Recovery recovery = recovery();
 		if (worked && recovery.awaited().contains(subject)) {
 			await(recovery.at(), recovery.awaited().stream().filter((one) -> !one.equals(subject)).toList());

@@ -99,8 +99,7 @@ public record ReplacedHosts(BackupRecords records, LostParts parts, Nodes nodes,
 		BackupSubject subject = new BackupSubject(KIND, host, "", "");
 		long known = this.records.get(subject).completed();
 		if (written > known || (written == 0 && known > 0)) {
-			this.records.change(subject, (last) -> new BackupRecord(subject,
-					Math.max(this.clock.millis(), last.changed() + 1), written, "", null, null, null));
+			this.records.write(subject, (last) -> new BackupRecord(subject, 0, written, "", null, null, null));
 		}
 	}
 

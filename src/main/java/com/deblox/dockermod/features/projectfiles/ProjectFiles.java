@@ -306,11 +306,9 @@ public final class ProjectFiles {
 					+ " gets these files with the first deploy after "
 					+ "that host is back and has room. Until then, do not run 'docker compose up' there.");
 		}
-		if (!this.store.put(project, layout, draft.files(), previous(project, current, current), mounted, inFolder,
-				context.caller())) {
-			lines.add("The files can be lost when all nodes stop, so keep a copy. " + this.self + " "
-					+ this.store.failure());
-		}
+		this.store.put(project, layout, draft.files(), previous(project, current, current), mounted, inFolder,
+				context.caller());
+		this.store.findFailure("The files can be lost when all nodes stop, so keep a copy.").ifPresent(lines::add);
 		return lines;
 	}
 

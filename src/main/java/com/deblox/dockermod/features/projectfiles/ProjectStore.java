@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +40,9 @@ public final class ProjectStore {
 
 	private final DurableMap<StoredProject> map;
 
-	private final Clock clock;
-
 	public ProjectStore(DurableMap<StoredProject> map, Clock clock) {
 		this.map = map;
-		this.clock = clock;
+
 		map.expire(
 				(stored) -> stored.files().isEmpty() && stored.changed() < clock.millis() - DELETION_KEPT.toMillis());
 	}
@@ -75,28 +75,25 @@ public final class ProjectStore {
 		return this.map.copy().all().values().stream().filter((stored) -> !stored.files().isEmpty());
 	}
 
-	/**
-	 * Stores the files of a project, and waits until all nodes have them.
-	 * @return whether they are on the disk of this node
-	 */
-	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Caller caller) {
-		return put(project, layout, files, Map.of(), List.of(), null, caller);
+	/** Stores the files of a project, and waits until all nodes have them. */
+	public void put(ProjectId project, ProjectLayout layout, Map<String, String> files, Caller caller) {
+		put(project, layout, files, Map.of(), List.of(), null, caller);
 	}
 
 	/**
 	 * Also keeps the mounted files, and those to roll back to if there is room for them.
 	 */
-	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Map<String, String> previous,
+	public void put(ProjectId project, ProjectLayout layout, Map<String, String> files, Map<String, String> previous,
 			Collection<MountedFile> mounted, @Nullable Map<String, String> inFolder, Caller caller) {
-		long time = timeAfter(this.map.copy().get(project.key()));
+
 		if (!files.isEmpty()) {
 			checkRoom(project, layout, files, mounted);
 		}
-		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous, null, inFolder)
+		StoredProject whole = new StoredProject(project, layout, files, 0, caller.name(), previous, null, inFolder)
 			.withMounted(mounted);
 		boolean keepsPrevious = !previous.isEmpty() && !previous.equals(files) && findExceededLimit(whole) == null;
-		return this.map.put(keepsPrevious ? whole
-				: new StoredProject(project, layout, files, time, caller.name(), null, null, inFolder)
+		this.map.write(keepsPrevious ? whole
+				: new StoredProject(project, layout, files, 0, caller.name(), null, null, inFolder)
 					.withMounted(mounted));
 	}
 
@@ -106,31 +103,26 @@ public final class ProjectStore {
 	 */
 	public void copy(ProjectId from, ProjectId to) {
 		StoredProject stored = find(from);
-		StoredProject before = this.map.copy().get(to.key());
-		if (stored != null) {
-			this.map.put(new StoredProject(to, stored.layout(), stored.files(), timeAfter(before), stored.by(),
-					stored.previous(), stored.mounted(), stored.inFolder()));
-		}
-	}
 
-	private long timeAfter(@Nullable StoredProject before) {
-		return Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
+		if (stored != null) {
+			this.map.write(new StoredProject(to, stored.layout(), stored.files(), 0, stored.by(), stored.previous(),
+					stored.mounted(), stored.inFolder()));
+		}
 	}
 
 	/**
 	 * Gives a project its former files back, if it still has those of a failed deploy.
-	 * The record gets the earliest possible time, so that it loses against any later
-	 * deploy.
+	 * That loses against any later deploy.
 	 * @param before what the cluster had, or {@code null}
 	 */
 	public void revert(ProjectId project, Map<String, String> failed, @Nullable StoredProject before) {
 		StoredProject now = find(project);
 		if (now != null && now.files().entrySet().containsAll(failed.entrySet())) {
-			this.map.put((before == null)
-					? new StoredProject(project, now.layout(), Map.of(), now.changed() + 1, now.by(), null, null, null)
-					: new StoredProject(project, before.layout(), before.files(), now.changed() + 1, before.by(),
-							before.previous(), null, before.inFolder())
-						.withMounted(now.mountedFiles()));
+			this.map.amend(now,
+					(before == null) ? new StoredProject(project, now.layout(), Map.of(), 0, now.by(), null, null, null)
+							: new StoredProject(project, before.layout(), before.files(), 0, before.by(),
+									before.previous(), null, before.inFolder())
+								.withMounted(now.mountedFiles()));
 		}
 	}
 
@@ -154,8 +146,9 @@ public final class ProjectStore {
 				.forEach(listener));
 	}
 
-	public String failure() {
-		return this.map.failure();
+	/** Completes a warning if the stored files are not on the disk of this node. */
+	public Optional<String> findFailure(String warning) {
+		return this.map.findFailure(DiskNeed.always(warning));
 	}
 
 	/**
@@ -181,10 +174,9 @@ public final class ProjectStore {
 			Collection<MountedFile> mounted) {
 		if (!Objects.equals(previous, stored.previous())
 				|| !Set.copyOf(mounted).equals(Set.copyOf(stored.mountedFiles()))) {
-			// add only a millisecond, because ProjectFiles compares this time with the
-			// age of the containers
-			this.map.put(new StoredProject(stored.project(), stored.layout(), stored.files(), stored.changed() + 1,
-					stored.by(), previous, null, stored.inFolder())
+			// ProjectFiles compares the time of the files with the age of the containers
+			this.map.amend(stored, new StoredProject(stored.project(), stored.layout(), stored.files(), 0, stored.by(),
+					previous, null, stored.inFolder())
 				.withMounted(mounted));
 		}
 	}

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,11 @@ public record Secret(String id, SecretName name, long created, long changed, Str
 		return this.id;
 	}
 
+	@Override
+	public DiskNeed diskNeed() {
+		return DiskNeed.ofSetting("a secret");
+	}
+
 	public byte[] bytes() {
 		return Base64.getDecoder().decode(this.data);
 	}
@@ -42,8 +48,8 @@ public record Secret(String id, SecretName name, long created, long changed, Str
 				? text.replaceFirst("\r?\n\\z", "") : null;
 	}
 
-	Secret retired(long now, boolean keepsValue) {
-		return new Secret(this.id, this.name, this.created, Math.max(now, this.changed + 1), this.by, Map.of(),
+	Secret retired(boolean keepsValue) {
+		return new Secret(this.id, this.name, this.created, this.changed, this.by, Map.of(),
 				keepsValue ? this.data : "", "", true);
 	}
 

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
@@ -126,15 +127,17 @@ public final class SecretStore {
 		}
 		Secret before = current().get(name);
 		if (before != null && Arrays.equals(before.bytes(), value)) {
+			this.map.requireOnDisk(before);
 			return before;
 		}
-		long now = Math.max(this.clock.millis(), (before != null) ? before.created() + 1 : 0);
-		Secret secret = new Secret(random(), name, now, now, caller.name(), (before != null) ? before.labels() : labels,
-				Base64.getEncoder().encodeToString(value), random(), false);
+		// each version has a key of its own, and the last one created counts
+		long created = Math.max(this.clock.millis(), (before != null) ? before.created() + 1 : 0);
+		Secret secret = new Secret(random(), name, created, created, caller.name(),
+				(before != null) ? before.labels() : labels, Base64.getEncoder().encodeToString(value), random(),
+				false);
 		checkRoom(secret);
-		put(secret);
-		retire(name, secret.id());
-		return secret;
+		this.map.write(Stream.concat(Stream.of(secret), retired(name)).toList());
+		return Objects.requireNonNull(this.map.copy().get(secret.id()));
 	}
 
 	/** Gives another project of the same owner the value of a secret. */
@@ -144,9 +147,8 @@ public final class SecretStore {
 
 	/** Removes the secrets of a project whose containers are gone. */
 	public void removeAll(String owner, String project) {
-		versions().filter((secret) -> secret.name().owner().equals(owner) && secret.name().project().equals(project))
-			.toList()
-			.forEach(this::erase);
+		erase(versions()
+			.filter((secret) -> secret.name().owner().equals(owner) && secret.name().project().equals(project)));
 	}
 
 	private static String random() {
@@ -176,26 +178,21 @@ public final class SecretStore {
 			.sum();
 	}
 
+	synchronized void remove(SecretName name) {
+		this.map.write(retired(name).toList());
+	}
+
 	/**
-	 * Marks all versions of a secret but one as removed. They keep their values for the
+	 * Returns all versions of a secret as removed. They keep their values for the
 	 * containers that have them.
 	 */
-	synchronized void retire(SecretName name, String except) {
-		versions().filter((secret) -> secret.name().equals(name) && !secret.removed() && !secret.id().equals(except))
-			.toList()
-			.forEach((secret) -> put(secret.retired(this.clock.millis(), true)));
+	private Stream<Secret> retired(SecretName name) {
+		return versions().filter((secret) -> secret.name().equals(name) && !secret.removed())
+			.map((secret) -> secret.retired(true));
 	}
 
-	void erase(Secret version) {
-		put(version.retired(this.clock.millis(), false));
-	}
-
-	private void put(Secret secret) {
-		if (!this.map.put(secret)) {
-			throw new EngineException(ErrorCode.INTERNAL, this.self,
-					"The change holds, but a restart of all nodes can undo it, because " + this.self + " "
-							+ this.map.failure());
-		}
+	void erase(Stream<Secret> versions) {
+		this.map.write(versions.map((version) -> version.retired(false)).toList());
 	}
 
 }

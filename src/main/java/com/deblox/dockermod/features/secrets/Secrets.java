@@ -145,7 +145,7 @@ public final class Secrets implements AutoCloseable {
 
 	void remove(SecretName name, Caller caller) {
 		checkUnused(name, caller);
-		this.store.retire(name, "");
+		this.store.remove(name);
 	}
 
 	/**
@@ -207,9 +207,8 @@ public final class Secrets implements AutoCloseable {
 				.filter((version) -> usage.unasked().isEmpty() && !usage.containers().containsKey(version))
 				.map(Secret::id)
 				.collect(Collectors.toSet());
-			old.stream()
-				.filter((version) -> before.contains(version.id()) && this.unused.contains(version.id()))
-				.forEach(this.store::erase);
+			this.store.erase(old.stream()
+				.filter((version) -> before.contains(version.id()) && this.unused.contains(version.id())));
 		}
 	}
 

@@ -25,9 +25,9 @@ public record FailedUpdate(String node, String name, String owner, String servic
 		return this.node + "/" + this.name;
 	}
 
-	FailedUpdate closed(boolean isImageStillBad, long time) {
+	FailedUpdate closed(boolean isImageStillBad) {
 		return new FailedUpdate(this.node, this.name, this.owner, this.service, this.image,
-				isImageStillBad ? this.imageId : "", isImageStillBad ? this.reason : "", false, time);
+				isImageStillBad ? this.imageId : "", isImageStillBad ? this.reason : "", false, this.changed);
 	}
 
 	/** Leaves out the reason, which can contain output of the container. */

@@ -43,13 +43,11 @@ public final class FailedUpdates implements UpdateListener, ProblemSource {
 
 	private final NodeName self;
 
-	private final Clock clock;
-
 	FailedUpdates(DurableMap<FailedUpdate> map, ContainerIndex index, NodeName self, Clock clock) {
 		this.map = map;
 		this.index = index;
 		this.self = self;
-		this.clock = clock;
+
 		map.expire((update) -> update.changed() < clock.millis() - KEPT.toMillis() && containerOf(update) == null);
 	}
 
@@ -70,7 +68,7 @@ public final class FailedUpdates implements UpdateListener, ProblemSource {
 			return;
 		}
 		put(new FailedUpdate(this.self.value(), target.name(), owner, target.service(), target.image(), image,
-				reason.substring(0, Math.min(reason.length(), LONGEST_TEXT)), true, timeAfter(before)));
+				reason.substring(0, Math.min(reason.length(), LONGEST_TEXT)), true, 0));
 	}
 
 	@Override
@@ -80,13 +78,9 @@ public final class FailedUpdates implements UpdateListener, ProblemSource {
 			boolean isOfContainer = update.name().equals(target.name()) && update.service().equals(target.service())
 					&& (update.node().equals(this.self.value()) || atItsNode(update) == null);
 			if (isOfContainer) {
-				put(update.closed(keepsImage, timeAfter(update)));
+				put(update.closed(keepsImage));
 			}
 		}
-	}
-
-	private long timeAfter(@Nullable FailedUpdate before) {
-		return Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
 	}
 
 	/**
@@ -95,7 +89,7 @@ public final class FailedUpdates implements UpdateListener, ProblemSource {
 	 */
 	private void put(FailedUpdate update) {
 		try {
-			this.map.put(update);
+			this.map.write(update);
 		}
 		catch (EngineException | HazelcastException | HazelcastInstanceNotActiveException ex) {
 			logger.warn("The other nodes learn the result of the update of {} later: {}", update.name(), ex.toString());

@@ -1,11 +1,8 @@
 package com.deblox.dockermod.features.updates;
 
-import java.time.Clock;
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The registry logins of the cluster. Each node keeps them encrypted on its disk.
  */
-record StoredLogins(DurableMap<Login> map, NodeName self, Clock clock) implements RegistryLogins.Stored {
+record StoredLogins(DurableMap<Login> map) implements RegistryLogins.Stored {
 
 	@Override
 	public @Nullable JsonNode find(String registry) {
@@ -29,13 +26,7 @@ record StoredLogins(DurableMap<Login> map, NodeName self, Clock clock) implement
 
 	/** Stores a login, or removes it if the entry is empty. */
 	void put(String registry, String entry) {
-		Login before = this.map.copy().get(registry);
-		long now = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
-		if (!this.map.put(new Login(registry, entry, now))) {
-			throw new EngineException(ErrorCode.INTERNAL, this.self,
-					"The change holds, but a restart of all nodes can undo it, because " + this.self + " "
-							+ this.map.failure());
-		}
+		this.map.write(new Login(registry, entry, 0));
 	}
 
 	/**
@@ -49,6 +40,11 @@ record StoredLogins(DurableMap<Login> map, NodeName self, Clock clock) implement
 		@Override
 		public String key() {
 			return this.registry;
+		}
+
+		@Override
+		public DiskNeed diskNeed() {
+			return DiskNeed.ofSetting("a login");
 		}
 
 		boolean exists() {

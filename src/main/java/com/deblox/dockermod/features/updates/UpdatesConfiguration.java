@@ -56,9 +56,8 @@ class UpdatesConfiguration {
 	}
 
 	@Bean
-	StoredLogins storedLogins(DurableMaps maps, NodeName self, Clock clock) {
-		return new StoredLogins(maps.openBackedUp("registry-logins", StoredLogins.Login.class, (key) -> true), self,
-				clock);
+	StoredLogins storedLogins(DurableMaps maps) {
+		return new StoredLogins(maps.openBackedUp("registry-logins", StoredLogins.Login.class, (key) -> true));
 	}
 
 	@Bean

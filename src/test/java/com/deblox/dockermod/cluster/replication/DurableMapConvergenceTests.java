@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cluster.replication;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 
 import com.deblox.dockermod.Slow;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestTasks;
@@ -69,7 +71,7 @@ class DurableMapConvergenceTests {
 			DurableMap<Note> apart = alone(folder.resolve("disk" + node));
 			for (int i = 0; i < 15; i++) {
 				Note note = new Note("key" + random.nextInt(6), random.nextInt(2), "text" + random.nextInt(20));
-				apart.put(note);
+				put(apart, note);
 				expected.merge(note.key(), note, BinaryOperator.maxBy(ORDER));
 			}
 		}
@@ -90,7 +92,8 @@ class DurableMapConvergenceTests {
 
 	@Test
 	void putWhenValueLosesLeavesTheWinnerForNodesThatJoinLater() {
-		List.of(WINNER, LOSER).forEach(open(this.members.get(0), this.name, null)::put);
+		DurableMap<Note> map = open(this.members.get(0), this.name, null);
+		List.of(WINNER, LOSER).forEach((note) -> put(map, note));
 		assertThat(open(this.members.get(1), this.name, null).copy().get("a")).isEqualTo(WINNER);
 	}
 
@@ -98,7 +101,7 @@ class DurableMapConvergenceTests {
 	@Test
 	void restoreWhenOlderNodeWroteTheLoserWritesOnceAndKeepsTheTime() {
 		List<DurableMap<Note>> maps = this.members.stream().map((member) -> open(member, this.name, null)).toList();
-		maps.getFirst().put(WINNER);
+		put(maps.getFirst(), WINNER);
 		this.shared.set("a", json(LOSER));
 		long version = this.shared.getEntryView("a").getVersion();
 		maps.forEach(DurableMap::restore);
@@ -126,7 +129,13 @@ class DurableMapConvergenceTests {
 
 	private static DurableMap<Note> open(HazelcastInstance member, String name, @Nullable Path disk) {
 		return new DurableMap<>(member, TestTasks.handlers(member), name,
-				new SealedFile(new DurableFile(disk), TestMembers.SECRET), Note.class);
+				new SealedFile(new DurableFile(disk), TestMembers.SECRET), Note.class, new NodeName("a"),
+				Clock.systemUTC());
+	}
+
+	/** Keeps the time of the note. */
+	private static void put(DurableMap<Note> map, Note note) {
+		map.store(Map.of(note.key(), json(note)));
 	}
 
 	private static String json(Note note) {

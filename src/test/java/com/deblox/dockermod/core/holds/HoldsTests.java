@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.holds;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +202,8 @@ class HoldsTests {
 		List<TestHolds> nodes = Stream.of(cluster.nodeA, cluster.nodeB)
 			.map((node) -> new TestHolds(node.nodes.self().value(),
 					new DurableMap<>(node.hazelcast, node.handlers, "holds",
-							new SealedFile(new DurableFile(null), new ClusterSecret(null)), HoldRecord.class),
+							new SealedFile(new DurableFile(null), new ClusterSecret(null)), HoldRecord.class,
+							node.nodes.self(), Clock.systemUTC()),
 					states))
 			.toList();
 		for (int round = 0; round < 10; round++) {

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -29,10 +30,9 @@ public final class ComposeFixtures {
 	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster, ProjectDirectory directory) {
 		ProjectPlaces places = new ProjectPlaces(cluster, directory, mock());
 		return new Projects(cluster, new ProjectTargets(new RoleRights(), directory, places), mock(), places, directory,
-				new ProjectStore(
-						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
-								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
-						Clock.systemUTC()),
+				new ProjectStore(new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
+						new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class,
+						new NodeName("a"), Clock.systemUTC()), Clock.systemUTC()),
 				mock(), new DeployDispatch(cluster, directory, places, mock()), mock(), mock(), mock(),
 				new RecordsHome(directory, mock(), mock(), mock(), mock()), mock());
 	}

@@ -1,23 +1,14 @@
 package com.deblox.dockermod.features.failover;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
-import com.deblox.dockermod.cluster.membership.LocalCopy;
 import com.deblox.dockermod.cluster.membership.TestClock;
-import com.deblox.dockermod.cluster.replication.DurableMap;
-import tools.jackson.databind.json.JsonMapper;
-
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
-import static org.mockito.Mockito.mock;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
 
 /**
  * The records of one node, in a map without a network and without a disk.
@@ -28,33 +19,18 @@ final class CopyFixtures {
 
 	final CopyRecords copies;
 
+	private final MemoryMap<CopyRecord> records = new MemoryMap<>();
+
 	/** The keys of the records that only the other nodes had. */
-	final Set<String> received = new HashSet<>();
-
-	private final LocalCopy<CopyRecord> records = new LocalCopy<>();
-
-	private Predicate<CopyRecord> isExpired = (copy) -> false;
+	final Set<String> received = this.records.received;
 
 	CopyFixtures(String self) {
-		DurableMap<CopyRecord> map = mock();
-		given(map.copy()).willReturn(this.records);
-		given(map.size(any())).willAnswer(
-				(call) -> JsonMapper.shared().writeValueAsString(this.records.get(call.getArgument(0))).length());
-		given(map.put(any())).willAnswer((call) -> {
-			CopyRecord copy = call.getArgument(0);
-			this.records.set(copy.key(), copy);
-			return true;
-		});
-		given(map.isNewerThanDisk(any())).willAnswer((call) -> this.received.contains(call.<String>getArgument(0)));
-		willAnswer((call) -> this.isExpired = call.getArgument(0)).given(map).expire(any());
-		this.copies = new CopyRecords(map, new NodeName(self), this.clock);
+		this.records.clock = this.clock;
+		this.copies = new CopyRecords(this.records.map, new NodeName(self), this.clock);
 	}
 
-	/** Removes the expired records in one pass, as the map does each minute. */
 	void tidy() {
-		this.records.all()
-			.values()
-			.forEach((copy) -> this.records.set(copy.key(), this.isExpired.test(copy) ? null : copy));
+		this.records.tidy();
 	}
 
 	/** Stores a copy that runs, and is created now. */

@@ -85,6 +85,7 @@ abstract class AbstractFollowingTests {
 
 	@BeforeEach
 	void connect() {
+		this.entries.clock = this.clock;
 		given(this.clock.instant()).will((call) -> this.now);
 		given(this.clock.millis()).will((call) -> this.now.toEpochMilli());
 		given(this.helpers.shared()).willReturn(this.helper);

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Requests;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -135,6 +137,31 @@ class ChangesByHandTests extends AbstractFollowingTests {
 	}
 
 	@Test
+	void connectOnAFullDiskReplacesTheSourceAndPausesNothing() {
+		GitSource source = GitSource.read(SHOP, JsonMapper.shared().readTree("{\"url\": \"git@host:other\"}"),
+				Caller.TOKEN);
+		this.entries.disk = () -> false;
+		assertThatThrownBy(() -> this.store.connect(source)).hasMessageContaining("has a full disk");
+		assertThat(this.store.get(SHOP.projectName()).source()).isEqualTo(source);
+		assertThat(this.store.get(SHOP.projectName()).isPaused()).isFalse();
+	}
+
+	@Test
+	void disconnectOnAFullDiskForgetsTheCheckToo() {
+		this.entries.disk = () -> false;
+		assertThatThrownBy(() -> this.store.forget(SHOP.projectName())).hasMessageContaining("has a full disk");
+		assertThat(this.store.all()).isEmpty();
+		assertThat(this.store.findCheck(SHOP.projectName())).isEmpty();
+	}
+
+	@Test
+	void changeByHandOnAFullDiskPausesWhatItSupersedes() {
+		this.entries.disk = () -> false;
+		assertThatThrownBy(() -> byHand(ProjectChanges.Kind.DEPLOY)).hasMessageContaining("has a full disk");
+		assertThat(this.store.get(SHOP.projectName()).isPaused()).isTrue();
+	}
+
+	@Test
 	void restoredClusterIsPausedAndThatIsAProblem() {
 		MemoryMap<GitEntry> restored = new MemoryMap<>();
 		this.entries.map.copy()
@@ -142,7 +169,7 @@ class ChangesByHandTests extends AbstractFollowingTests {
 			.values()
 			.stream()
 			.filter((entry) -> entry.key().startsWith(GitStore.SOURCE))
-			.forEach(restored.map::put);
+			.forEach(restored::receive);
 		Followed followed = new GitStore(restored.map, this.clock).get(SHOP.projectName());
 		assertThat(followed.describe()).startsWith("paused by the restore of the cluster");
 		assertThat(followed.findProblem(SHOP.home(), this.now, this.now, (node) -> true).orElseThrow().reason())

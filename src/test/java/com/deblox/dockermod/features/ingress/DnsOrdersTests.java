@@ -154,10 +154,7 @@ class DnsOrdersTests extends ServedApi {
 	@Test
 	void renewalWhenItsOrderEndsMeanwhileStoresNothing() {
 		order();
-		this.duringRun = () -> {
-			this.store.orders().end(NAME);
-			this.store.putOwn(NAME, null);
-		};
+		this.duringRun = () -> this.store.putOwn(NAME, null);
 		assertThat(runsAfter(Duration.ofDays(60))).isEqualTo(2);
 		assertThat(this.store.ownCertificates()).isEmpty();
 		assertThat(runsAfter(Duration.ofDays(1))).isEqualTo(2);

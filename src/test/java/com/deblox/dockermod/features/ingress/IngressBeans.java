@@ -34,8 +34,8 @@ public class IngressBeans {
 	IngressStore ingressStore(TestNode node, Clock clock) throws IOException {
 		Path folder = Files.createTempDirectory(Path.of("target"), "ingress");
 		return new IngressStore(new DurableMap<>(node.hazelcast, node.handlers, String.valueOf(folder.getFileName()),
-				new SealedFile(new DurableFile(folder.resolve("ingress")), TestMembers.SECRET), IngressEntry.class),
-				node.nodes.self(), clock);
+				new SealedFile(new DurableFile(folder.resolve("ingress")), TestMembers.SECRET), IngressEntry.class,
+				node.nodes.self(), clock), node.nodes.self(), clock);
 	}
 
 	/** Returns labels such as {@code port=80}, with the prefix of DockerMod. */

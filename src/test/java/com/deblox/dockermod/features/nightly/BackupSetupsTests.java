@@ -32,8 +32,9 @@ import static org.mockito.Mockito.spy;
 
 class BackupSetupsTests {
 
-	private final BackupRecords records = spy(
-			new BackupRecords(new MemoryMap<BackupRecord>().map, mock(), null, Released.CLOCK));
+	private final MemoryMap<BackupRecord> memory = new MemoryMap<>();
+
+	private final BackupRecords records = spy(new BackupRecords(this.memory.map, mock(), null, Released.CLOCK));
 
 	private final Nodes nodes = mock();
 
@@ -157,7 +158,8 @@ class BackupSetupsTests {
 	}
 
 	private BackupSetups at(int hour) {
-		return new BackupSetups(this.records, this.nodes, Clock.offset(Released.CLOCK, Duration.ofHours(hour)));
+		this.memory.clock = Clock.offset(Released.CLOCK, Duration.ofHours(hour));
+		return new BackupSetups(this.records, this.nodes, this.memory.clock);
 	}
 
 }

@@ -2,12 +2,13 @@ package com.deblox.dockermod.features.nightly;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.features.backups.records.BackupRecord;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.problems.Problem;
@@ -15,9 +16,7 @@ import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -25,7 +24,11 @@ import static org.mockito.Mockito.mock;
  */
 class NightlyBackupsTests {
 
-	private BackupRecord stored = new BackupRecord(BackupSubject.CLUSTER, 0, 0, "", null, null, null);
+	private static final BackupSubject SHOP = new BackupSubject("project", "shop", "", "");
+
+	private final MemoryMap<BackupRecord> here = new MemoryMap<>();
+
+	private final Nodes nodes = mock();
 
 	@Test
 	void removalOfTheCopySparesVolumesWithSimilarNames() {
@@ -77,16 +80,25 @@ class NightlyBackupsTests {
 		assertThat(at(200).problems()).isEmpty();
 	}
 
+	@Test
+	void onlyANightChangesTheTimeOfTheLastNight() {
+		at(0).expect(true);
+		at(1).ended("no storage");
+		at(2).addSuccessors(Map.of("first", "second"));
+		at(2).await("now", List.of(SHOP));
+		assertThat(at(2).records().get(BackupSubject.CLUSTER).changed())
+			.isEqualTo(Released.CLOCK.millis() + Duration.ofHours(1).toMillis() + 2);
+	}
+
 	private NightlyBackups at(int hour) {
-		BackupRecords records = mock();
-		given(records.get(any())).willAnswer((call) -> this.stored);
-		willAnswer((call) -> {
-			this.stored = call.<UnaryOperator<BackupRecord>>getArgument(1).apply(this.stored);
-			return null;
-		}).given(records).change(any(), any());
-		Nodes nodes = mock();
-		given(nodes.self()).willReturn(new NodeName("a"));
-		return new NightlyBackups(records, nodes, Clock.offset(Released.CLOCK, Duration.ofHours(hour)));
+		return on(this.here, hour);
+	}
+
+	private NightlyBackups on(MemoryMap<BackupRecord> side, int hour) {
+		Clock clock = Clock.offset(Released.CLOCK, Duration.ofHours(hour));
+		side.clock = clock;
+		given(this.nodes.self()).willReturn(new NodeName("a"));
+		return new NightlyBackups(new BackupRecords(side.map, mock(), null, clock), this.nodes, clock);
 	}
 
 }

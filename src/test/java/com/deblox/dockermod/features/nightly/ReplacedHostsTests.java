@@ -25,8 +25,9 @@ import static org.mockito.Mockito.mock;
 
 class ReplacedHostsTests {
 
-	private final BackupRecords records = new BackupRecords(new MemoryMap<BackupRecord>().map, mock(), null,
-			Released.CLOCK);
+	private final MemoryMap<BackupRecord> memory = new MemoryMap<>();
+
+	private final BackupRecords records = new BackupRecords(this.memory.map, mock(), null, Released.CLOCK);
 
 	private final LostParts parts = mock();
 
@@ -75,8 +76,8 @@ class ReplacedHostsTests {
 	}
 
 	private ReplacedHosts at(int hour) {
-		return new ReplacedHosts(this.records, this.parts, this.nodes,
-				Clock.offset(Released.CLOCK, Duration.ofHours(hour)));
+		this.memory.clock = Clock.offset(Released.CLOCK, Duration.ofHours(hour));
+		return new ReplacedHosts(this.records, this.parts, this.nodes, this.memory.clock);
 	}
 
 }

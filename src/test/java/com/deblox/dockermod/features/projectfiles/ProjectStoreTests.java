@@ -161,7 +161,7 @@ class ProjectStoreTests {
 		this.durable = new DurableMap<>(node.hazelcast, node.handlers, this.map,
 				new SealedFile(new DurableFile((disk != null) ? this.folder.resolve(disk) : null),
 						new ClusterSecret(secret)),
-				StoredProject.class);
+				StoredProject.class, node.nodes.self(), Clock.systemUTC());
 		this.durable.restore();
 		return new ProjectStore(this.durable, Clock.systemUTC());
 	}

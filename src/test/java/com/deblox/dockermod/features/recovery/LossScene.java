@@ -94,7 +94,9 @@ final class LossScene {
 		given(this.nodes.isLost(C)).will((call) -> Stream.ofNullable(this.known.get(C)).anyMatch(Node::isLost));
 		given(this.nodes.isForgotten(C)).will((call) -> !this.known.containsKey(C));
 		given(this.nodes.presentName(any(), anyLong())).will((call) -> call.getArgument(0));
-		this.parts = new LostParts(new MemoryMap<LostPart>().map, this.nodes, this.index, this.resources, clock);
+		MemoryMap<LostPart> lost = new MemoryMap<>();
+		lost.clock = clock;
+		this.parts = new LostParts(lost.map, this.nodes, this.index, this.resources, clock);
 		PlacementProperties placement = mock();
 		given(placement.isShared("/mnt/nfs")).willReturn(true);
 		HostInventory inventory = new HostInventory(this.directory, this.index, this.resources, this.catalog,

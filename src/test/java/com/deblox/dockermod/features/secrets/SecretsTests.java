@@ -14,7 +14,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.NodeState;
-import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.ProjectScene;
@@ -22,6 +21,7 @@ import com.deblox.dockermod.core.projects.TaskNeeds;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.server.security.RoleRights;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,9 +39,9 @@ class SecretsTests {
 
 	private static final SecretName KEY = new SecretName("ann", "shop", "KEY");
 
-	private final DurableMap<Secret> map = new MemoryMap<Secret>().map;
+	private final MemoryMap<Secret> memory = new MemoryMap<>();
 
-	private final SecretStore store = new SecretStore(this.map, SELF, Clock.systemUTC());
+	private final SecretStore store = new SecretStore(this.memory.map, SELF, Clock.systemUTC());
 
 	private Secret set(SecretName name, String value) {
 		return this.store.set(name, value.getBytes(StandardCharsets.UTF_8), Map.of(), Caller.TOKEN);
@@ -63,11 +63,42 @@ class SecretsTests {
 		Secret there = new SecretStore(new MemoryMap<Secret>().map, SELF,
 				Clock.offset(Clock.systemUTC(), Duration.ofSeconds(1)))
 			.set(KEY, new byte[1], Map.of(), Caller.TOKEN);
-		this.map.put(there);
+		this.memory.receive(there);
 		assertThat(this.store.current().values()).containsExactly(there);
 		assertThat(this.store.read(here.id())).isEqualTo(here.bytes());
-		this.store.retire(KEY, "");
+		this.store.remove(KEY);
 		assertThat(this.store.current()).isEmpty();
+	}
+
+	@Test
+	void secretThatIsSetAndRemovedOnAFullDiskIsGone() {
+		set(KEY, "old");
+		this.memory.disk = () -> false;
+		assertHoldsWithoutDisk(() -> set(KEY, "new"));
+		assertHoldsWithoutDisk(() -> this.store.remove(KEY));
+		assertThat(this.store.current()).isEmpty();
+	}
+
+	@Test
+	void removeAllOnAFullDiskErasesEachValue() {
+		List.of(KEY, new SecretName("ann", "shop", "OTHER")).forEach((name) -> set(name, "value"));
+		this.memory.disk = () -> false;
+		assertHoldsWithoutDisk(() -> this.store.removeAll("ann", "shop"));
+		assertThat(this.store.versions()).isEmpty();
+	}
+
+	@Test
+	void setThatIsRepeatedSucceedsOnlyOnceTheDiskHasTheValue() {
+		this.memory.disk = () -> false;
+		assertHoldsWithoutDisk(() -> set(KEY, "value"));
+		assertHoldsWithoutDisk(() -> set(KEY, "value"));
+		this.memory.disk = () -> true;
+		assertThat(List.of(set(KEY, "value"))).isEqualTo(this.store.versions().toList());
+	}
+
+	private static void assertHoldsWithoutDisk(ThrowingCallable change) {
+		assertThatExceptionOfType(EngineException.class).isThrownBy(change)
+			.withMessageContainingAll("holds", "has a full disk");
 	}
 
 	@Test

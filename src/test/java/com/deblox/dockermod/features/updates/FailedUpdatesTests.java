@@ -38,8 +38,8 @@ class FailedUpdatesTests {
 	private final ContainerIndex index = IndexFixtures.index(IndexFixtures.containers("a"));
 
 	private final DurableMap<FailedUpdate> map = new DurableMap<>(NODE.hazelcast, NODE.handlers,
-			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET),
-			FailedUpdate.class);
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET), FailedUpdate.class,
+			new NodeName("a"), () -> Instant.ofEpochSecond(FAILURE));
 
 	@BeforeEach
 	void fail() {

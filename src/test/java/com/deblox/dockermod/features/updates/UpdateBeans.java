@@ -56,7 +56,7 @@ public class UpdateBeans {
 		Path folder = Files.createTempDirectory(Path.of("target"), "logins");
 		return new StoredLogins(new DurableMap<>(node.hazelcast, node.handlers, "registry-logins",
 				new SealedFile(new DurableFile(folder.resolve("registry-logins")), TestMembers.SECRET),
-				StoredLogins.Login.class), node.nodes.self(), Clock.systemUTC());
+				StoredLogins.Login.class, node.nodes.self(), Clock.systemUTC()));
 	}
 
 	static UpdateHolds holds() {

@@ -32,15 +32,13 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 		this(subject, changed, completed, error, daemon, restore, nightly, null);
 	}
 
-	/** Adds only a millisecond, so that the record of a later backup wins. */
 	BackupRecord on(@Nullable String daemon) {
-		return new BackupRecord(this.subject, this.changed + 1, this.completed, this.error, daemon, this.restore,
+		return new BackupRecord(this.subject, this.changed, this.completed, this.error, daemon, this.restore,
 				this.nightly);
 	}
 
-	/** Keeps the time of the last night. */
 	public BackupRecord with(Nightly nightly) {
-		return new BackupRecord(this.subject, this.changed + 1, this.completed, this.error, this.daemon, this.restore,
+		return new BackupRecord(this.subject, this.changed, this.completed, this.error, this.daemon, this.restore,
 				nightly);
 	}
 
@@ -51,15 +49,19 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 
 	/** Returns the record after a further backup. */
 	public BackupRecord ended(long now, String error, @Nullable String daemon) {
-		long time = Math.max(now, this.changed + 1);
-		return new BackupRecord(this.subject, time, error.isEmpty() ? time : this.completed, shortened(error), daemon,
-				this.restore, this.nightly);
+
+		return new BackupRecord(this.subject, this.changed, error.isEmpty() ? now : this.completed, shortened(error),
+				daemon, this.restore, this.nightly);
 	}
 
-	/** Returns the record after a restore. It keeps the time of a failed backup. */
+	public BackupRecord withoutError() {
+		return new BackupRecord(this.subject, this.changed, this.completed, "", this.daemon, this.restore,
+				this.nightly);
+	}
+
+	/** Returns the record after a restore. */
 	public BackupRecord restored(long now, boolean worked, String error, String untried) {
-		return new BackupRecord(this.subject, Math.max(this.error.isEmpty() ? now : 0, this.changed + 1),
-				this.completed, this.error, this.daemon,
+		return new BackupRecord(this.subject, this.changed, this.completed, this.error, this.daemon,
 				new Restore(now, worked ? now : (this.restore != null) ? this.restore.worked() : 0, shortened(error),
 						shortened(untried)),
 				this.nightly);

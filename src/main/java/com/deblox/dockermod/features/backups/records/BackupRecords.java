@@ -76,7 +76,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		try {
 			BackupSubjects.Found found = this.subjects.find(order);
 			if (found != null) {
-				change(found.subject(),
+				write(found.subject(),
 						(last) -> last.ended(this.clock.millis(), error, this.subjects.daemonOf(found.subject())));
 			}
 		}
@@ -91,8 +91,26 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		return (last != null) ? last : new BackupRecord(subject, 0, 0, "", null, null, null);
 	}
 
-	public synchronized void change(BackupSubject subject, UnaryOperator<BackupRecord> change) {
-		this.map.put(change.apply(get(subject)));
+	/** Stores a new fact, and so changes the time of the record. */
+	public synchronized void write(BackupSubject subject, UnaryOperator<BackupRecord> change) {
+		this.map.write(change.apply(get(subject)));
+	}
+
+	/** Keeps the time of the record, so that a later backup wins. */
+	public synchronized void amend(BackupSubject subject, UnaryOperator<BackupRecord> change) {
+		BackupRecord last = get(subject);
+		this.map.amend(last, change.apply(last));
+	}
+
+	/** Records the end of a restore. A failed backup keeps its time. */
+	public synchronized void noteRestore(BackupSubject subject, boolean worked, String error, String untried) {
+		UnaryOperator<BackupRecord> change = (last) -> last.restored(this.clock.millis(), worked, error, untried);
+		if (get(subject).error().isEmpty()) {
+			write(subject, change);
+		}
+		else {
+			amend(subject, change);
+		}
 	}
 
 	/** Returns the records of the hosts that make backups. */
@@ -153,7 +171,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		for (BackupRecord last : List.copyOf(this.map.copy().all().values())) {
 			String now = this.subjects.daemonOf(last.subject());
 			if (!Objects.equals(now, last.daemon()) && own.id().equals((now != null) ? now : last.daemon())) {
-				this.map.put(last.on(now));
+				this.map.amend(last, last.on(now));
 			}
 		}
 	}
@@ -184,7 +202,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			throw new EngineException(ErrorCode.NOT_FOUND, null, "No lost project has the name " + order.name()
 					+ ": 'dockermod backups create --all --dry-run -o .' names those that it misses");
 		}
-		named.forEach((last) -> this.map.put(last.on(null)));
+		named.forEach((last) -> this.map.amend(last, last.on(null)));
 	}
 
 	/** No backup misses a purged project, even if its host is lost. */
@@ -196,7 +214,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.stream()
 			.filter((last) -> last.daemon() != null && last.subject().project().equals(project))
 			.toList()
-			.forEach((last) -> this.map.put(last.on(null)));
+			.forEach((last) -> this.map.amend(last, last.on(null)));
 	}
 
 	private Stream<BackupRecord> lost() {

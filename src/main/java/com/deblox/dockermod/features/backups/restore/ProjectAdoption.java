@@ -136,10 +136,11 @@ public record ProjectAdoption(NodeName self, ProjectCatalog catalog, ProjectDire
 		if (stored != null && !saved.layout().hasFilesOnHost()) {
 			reportChanges(saved, stored, "It keeps them. Those of the backup are in its manifest.json.", warn);
 		}
-		else if (!this.store.put(this.reader.idOf(saved), saved.layout(), merge(saved, stored, warn),
-				RequestContext.ofNode().caller())) {
-			warn.accept("The compose files can be lost when all nodes stop, so keep the backup. " + this.self + " "
-					+ this.store.failure());
+		else {
+			this.store.put(this.reader.idOf(saved), saved.layout(), merge(saved, stored, warn),
+					RequestContext.ofNode().caller());
+			this.store.findFailure("The compose files can be lost when all nodes stop, so keep the backup.")
+				.ifPresent(warn);
 		}
 	}
 

@@ -166,8 +166,8 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		return copy((next) -> next.report = report);
 	}
 
-	Deploy at(ProjectId project, long changed) {
-		return copy(project, (next) -> next.changed = changed);
+	Deploy at(ProjectId project) {
+		return copy(project, (next) -> next.changed = 0);
 	}
 
 	private Deploy copy(Consumer<Builder> change) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
@@ -214,9 +215,10 @@ public final class DeployHistory {
 	 * @throws DeployFailure if the disk does not take it
 	 */
 	public Deploy record(Deploy deploy) {
-		if (!put(deploy) && this.map.isStored()) {
-			throw new DeployFailure("The deploy needs a journal, and " + deploy.runner() + " " + this.map.failure());
-		}
+		put(deploy);
+		this.map.findFailure(DiskNeed.ifStored("The deploy needs a journal, and")).ifPresent((message) -> {
+			throw new DeployFailure(message);
+		});
 		return deploy;
 	}
 
@@ -227,7 +229,12 @@ public final class DeployHistory {
 	 */
 	public void amend(Deploy deploy) {
 		Deploy before = this.map.copy().get(deploy.key());
-		this.map.put(deploy.at(deploy.project(), (before != null) ? before.changed() + 1 : now()));
+		if (before != null) {
+			this.map.amend(before, deploy);
+		}
+		else {
+			put(deploy);
+		}
 	}
 
 	public long now() {
@@ -235,9 +242,8 @@ public final class DeployHistory {
 	}
 
 	/** Stores a deploy, and waits until all nodes have it. */
-	public boolean put(Deploy deploy) {
-		Deploy before = this.map.copy().get(deploy.key());
-		return this.map.put(deploy.at(deploy.project(), Math.max(now(), (before != null) ? before.changed() + 1 : 0)));
+	public void put(Deploy deploy) {
+		this.map.write(deploy);
 	}
 
 	/**
@@ -299,10 +305,10 @@ public final class DeployHistory {
 	/** Copies a deploy as it is now to another home, unless that has it already. */
 	public void copy(Deploy deploy, ProjectId to) {
 		Deploy now = this.map.copy().get(deploy.key());
-		Deploy there = this.map.copy().get(deploy.at(to, 0).key());
+		Deploy there = this.map.copy().get(deploy.at(to).key());
 		if (now != null && now.isKept()
 				&& (there == null || !there.isKept() || !there.isSame(now) || there.changed() < now.changed())) {
-			put(now.at(to, 0));
+			put(now.at(to));
 		}
 	}
 

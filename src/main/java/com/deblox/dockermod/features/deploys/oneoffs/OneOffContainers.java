@@ -101,7 +101,7 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 			output.add(Map.of("id", created.id(), "name", name, "dockerInstance", this.self.value(), "readOnly",
 					created.readOnly()));
 			if (run != null) {
-				start(run.in(this.self, created.id()), client);
+				start(this.records.startOn(run, this.self, created.id()), client);
 				output.end(null);
 			}
 			return EngineResponse.ndjson(this.self, output.follow(), () -> output.end(null))
@@ -114,7 +114,6 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 	}
 
 	private void start(RunRecord run, EngineClient client) {
-		this.records.put(run);
 		try {
 			client.start(run.containerId());
 		}
@@ -190,7 +189,7 @@ final class OneOffContainers implements DaemonListener, EventListener, AutoClose
 		// the daemon shows an exit a moment before its event
 		if (result.state() != RunRecord.State.UNKNOWN || container == null
 				|| Math.abs(now.toEpochMilli() - result.time()) > INTERVAL.toMillis()) {
-			this.records.put(run.ended(result));
+			this.records.end(run, result);
 		}
 	}
 

@@ -6,11 +6,11 @@ import java.util.Locale;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.modulith.NamedInterface;
 
 /**
@@ -42,10 +42,15 @@ public record RunRecord(ProjectId project, String service, String name, long num
 				: this.containerId.isEmpty() ? State.STARTING : State.RUNNING;
 	}
 
-	/** A change outranks only the record that it has seen. */
+	/** After a crash, only this record tells that the run may have started. */
+	@Override
+	public @Nullable DiskNeed diskNeed() {
+		return (state() == State.STARTING) ? DiskNeed.ifStored("The run needs a record, and") : null;
+	}
+
 	RunRecord in(NodeName host, String containerId) {
 		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, host.value(),
-				containerId, null, this.changed + 2);
+				containerId, null, this.changed);
 	}
 
 	/** Returns the record with which its scheduled time stays due. */
@@ -59,15 +64,14 @@ public record RunRecord(ProjectId project, String service, String name, long num
 	}
 
 	private RunRecord withDue(long due) {
-		// reopening must not outrank the record of a host that has started it
 		return new RunRecord(this.project, this.service, this.name, this.number,
 				new Cause(this.cause.by(), this.cause.schedule(), due, this.cause.timeout()), this.started, this.node,
-				this.containerId, this.result, this.changed + ((due > this.cause.due()) ? 1 : 0));
+				this.containerId, this.result, this.changed);
 	}
 
 	RunRecord ended(Result result) {
 		return new RunRecord(this.project, this.service, this.name, this.number, this.cause, this.started, this.node,
-				this.containerId, result, this.changed + 1);
+				this.containerId, result, this.changed);
 	}
 
 	/** How far a run is, or how it has ended. */

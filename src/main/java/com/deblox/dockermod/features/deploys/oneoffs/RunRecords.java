@@ -19,7 +19,6 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.ProjectRecords;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.modulith.NamedInterface;
 
 /**
@@ -155,7 +154,7 @@ public final class RunRecords implements ProjectRecords {
 		RunRecord run = next(project, service, cause, self).unspent();
 		this.starting.add(run.name());
 		try {
-			store(run);
+			this.map.write(run);
 			return start.apply(run.name());
 		}
 		catch (RuntimeException ex) {
@@ -187,20 +186,13 @@ public final class RunRecords implements ProjectRecords {
 
 	/** Uses up the time of a scheduled run, before a host is asked to start it. */
 	void spend(ProjectId project, String name) {
-		findStarting(project, name).map(RunRecord::spent).ifPresent(this::store);
-	}
-
-	private void store(RunRecord run) {
-		if (!this.map.put(run) && this.map.isStored()) {
-			throw new EngineException(ErrorCode.INTERNAL, new NodeName(run.node()),
-					"The run needs a record, and " + run.node() + " " + this.map.failure());
-		}
+		findStarting(project, name).ifPresent((run) -> this.map.amend(run, run.spent()));
 	}
 
 	/** Records a time of a schedule for which no container starts. */
 	public void omit(ProjectId project, String service, RunRecord.Cause cause, NodeName self, RunRecord.State state,
 			String reason) {
-		end(next(project, service, cause, self), state, null, reason);
+		this.map.write(next(project, service, cause, self).ended(result(state, null, reason)));
 	}
 
 	/** Reads the records whose news are still on their way. Blocks. */
@@ -210,25 +202,37 @@ public final class RunRecords implements ProjectRecords {
 
 	private RunRecord next(ProjectId project, String service, RunRecord.Cause cause, NodeName self) {
 		long number = 1 + of(project, service).stream().mapToLong(RunRecord::number).max().orElse(0);
-		long now = this.clock.millis();
-		return new RunRecord(project, service, OneOffs.nameFor(project, service), number, cause, now, self.value(), "",
-				null, now);
+
+		return new RunRecord(project, service, OneOffs.nameFor(project, service), number, cause, this.clock.millis(),
+				self.value(), "", null, 0);
 	}
 
-	void put(RunRecord run) {
-		this.map.put(run);
+	/**
+	 * Notes that a host starts the container. That wins over a failure which the node
+	 * that has asked it records meanwhile.
+	 */
+	RunRecord startOn(RunRecord run, NodeName host, String containerId) {
+		return this.map.overrule(run, run.in(host, containerId));
 	}
 
 	void end(RunRecord run, RunRecord.State state, @Nullable Integer exitCode, String reason) {
-		put(run.ended(new RunRecord.Result(state, this.clock.millis(), exitCode,
-				reason.substring(0, Math.min(reason.length(), LONGEST_REASON)))));
+		end(run, result(state, exitCode, reason));
 	}
 
+	void end(RunRecord run, RunRecord.Result result) {
+		this.map.amend(run, run.ended(result));
+	}
+
+	private RunRecord.Result result(RunRecord.State state, @Nullable Integer exitCode, String reason) {
+		return new RunRecord.Result(state, this.clock.millis(), exitCode,
+				reason.substring(0, Math.min(reason.length(), LONGEST_REASON)));
+	}
+
+	/** It wins over the end that a host may be writing. */
 	@Override
 	public void forget(ProjectName project) {
-		RunRecord.Result forgotten = new RunRecord.Result(RunRecord.State.FORGOTTEN, this.clock.millis(), null, "");
-		// twice, to outrank the end that a host may be writing
-		List.copyOf(below(RunRecord.prefixOf(project))).forEach((run) -> put(run.ended(forgotten).ended(forgotten)));
+		RunRecord.Result forgotten = result(RunRecord.State.FORGOTTEN, null, "");
+		List.copyOf(below(RunRecord.prefixOf(project))).forEach((run) -> this.map.overrule(run, run.ended(forgotten)));
 	}
 
 }

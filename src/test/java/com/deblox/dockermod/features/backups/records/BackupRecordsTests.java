@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -56,7 +55,7 @@ class BackupRecordsTests {
 
 	private final ProjectScene records = new ProjectScene();
 
-	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
+	private final MemoryMap<BackupRecord> memory = new MemoryMap<>();
 
 	@Test
 	void projectHasDataOnlyWhereAContainerMountsSome() {
@@ -150,9 +149,21 @@ class BackupRecordsTests {
 	@Test
 	void failedTryOfAVolumeIsAProblem() {
 		given(this.resources.nodes(ResourceEntry.Kind.VOLUME, "files")).willReturn(Set.of(new NodeName("a")));
-		recordsAt(0).change(new BackupSubject("volume", "files", "", "a"),
-				(last) -> last.restored(1, false, "it is damaged", ""));
+		recordsAt(0).noteRestore(new BackupSubject("volume", "files", "", "a"), false, "it is damaged", "");
 		assertThat(recordsAt(0).problems()).extracting(Problem::output).containsExactly("it is damaged");
+	}
+
+	@Test
+	void restoreKeepsTheTimeOfAFailedBackupOnly() {
+		BackupSubject shop = new BackupSubject("project", "shop", "", "");
+		add("shop", "a", "a", "shop_data");
+		recordsAt(0).note(SHOP, "the disk is full");
+		long failed = this.memory.time();
+		recordsAt(1).noteRestore(shop, true, "", "");
+		assertThat(this.memory.time()).isEqualTo(failed + 1);
+		recordsAt(2).note(SHOP, "");
+		recordsAt(3).noteRestore(shop, true, "", "");
+		assertThat(this.memory.time()).isEqualTo(this.memory.clock.millis());
 	}
 
 	private void hostHas(String daemon) {
@@ -183,11 +194,10 @@ class BackupRecordsTests {
 		given(nodes.find(any())).will((call) -> GONE.equals(call.getArgument(0)) ? null : known);
 		given(nodes.isGone(GONE)).willReturn(true);
 		ProjectHomes homes = new ProjectHomes(nodes, index, this.resources);
-		return new BackupRecords(this.map,
-				new BackupSubjects(this.cluster, index, this.resources, new ProjectDirectory(homes, this.records),
-						mock()),
-				Duration.ofHours(26),
-				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
+		this.memory.clock = Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)),
+				ZoneOffset.UTC);
+		return new BackupRecords(this.memory.map, new BackupSubjects(this.cluster, index, this.resources,
+				new ProjectDirectory(homes, this.records), mock()), Duration.ofHours(26), this.memory.clock);
 	}
 
 }

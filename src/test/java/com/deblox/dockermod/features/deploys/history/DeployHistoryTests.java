@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -29,8 +30,8 @@ class DeployHistoryTests {
 	private static final TestNode node = TestNode.start("node1", null);
 
 	private final DeployHistory history = new DeployHistory(new DurableMap<>(node.hazelcast, node.handlers,
-			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), new ClusterSecret(null)), Deploy.class),
-			Clock.systemUTC());
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), new ClusterSecret(null)), Deploy.class,
+			new NodeName("a"), Clock.systemUTC()), Clock.systemUTC());
 
 	@AfterAll
 	static void stop() {

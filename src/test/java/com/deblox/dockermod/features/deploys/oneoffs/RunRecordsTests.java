@@ -35,7 +35,8 @@ class RunRecordsTests {
 	private static final RunRecord.Cause DUE = new RunRecord.Cause("schedule", 1, 60_000, 0);
 
 	private final DurableMap<RunRecord> map = new DurableMap<>(NODE.hazelcast, NODE.handlers,
-			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET), RunRecord.class);
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET), RunRecord.class,
+			new NodeName("a"), Clock.systemUTC());
 
 	private final RunRecords records = new RunRecords(this.map, (project) -> true, Clock.systemUTC());
 
@@ -73,8 +74,26 @@ class RunRecordsTests {
 			this.records.spend(SHOP, name);
 			seen.addAll(this.records.of(SHOP));
 		});
-		this.records.put(seen.getFirst().in(new NodeName("b"), "id"));
+		this.records.startOn(seen.getFirst(), new NodeName("b"), "id");
 		assertThat(this.records.of(SHOP)).map(RunRecord::cause).containsExactly(DUE);
+	}
+
+	@Test
+	void eachChangeOutranksOnlyTheRecordThatItHasSeen() {
+		String name = this.records.start(SHOP, "report", DUE, SHOP.home(), Function.identity());
+		long began = stored().changed();
+		this.records.spend(SHOP, name);
+		assertThat(stored().changed()).isEqualTo(began + 1);
+		this.records.startOn(stored(), new NodeName("b"), "id");
+		assertThat(stored().changed()).isEqualTo(began + 3);
+		this.records.end(stored(), RunRecord.State.SUCCEEDED, 0, "");
+		assertThat(stored().changed()).isEqualTo(began + 4);
+		this.records.forget(SHOP.projectName());
+		assertThat(stored().changed()).isEqualTo(began + 6);
+	}
+
+	private RunRecord stored() {
+		return this.map.copy().all().firstEntry().getValue();
 	}
 
 	@Test
