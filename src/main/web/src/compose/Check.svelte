@@ -52,7 +52,7 @@
 
   $effect(() => {
     const changes = checked?.services.filter((step) => step.action !== 'keep' || step.changes).length ?? 0;
-    const findings = (checked?.warnings.length ?? 0) + (checked?.objections?.length ?? 0);
+    const findings = (checked?.warnings.length ?? 0) + (checked?.objections.length ?? 0);
     const plan = (changes > 0 ? `${count(changes, 'service')} will change` : 'No service will change') + (findings > 0 ? `, ${count(findings, 'warning')}` : '');
     summary = mistake ? `Error in ${mistake.file}, line ${mistake.line}` : error ? 'The check has failed' : isTaken ? 'The name is taken' : checked ? plan : '';
   });
@@ -71,7 +71,7 @@
       try {
         checked = await node.json<Checked>(path, { method: 'POST', body, signal: outdated.signal });
         [isValid, error] = [!isTaken, ''];
-        project.objections = checked.objections ?? [];
+        project.objections = checked.objections;
       } catch (failure) {
         if (!outdated.signal.aborted) {
           [checked, error] = [undefined, (failure as Error).message];

@@ -9,7 +9,7 @@ interface Opened {
   files: Files;
   versions: Files;
   warnings: string[];
-  /** An older node does not keep them. */
+  /** The files to roll back to, until a run has succeeded. */
   previous?: Files;
 }
 
@@ -145,7 +145,6 @@ export class Project {
   /** Deploys the files of the editor, and calls back when the host has accepted them. Throws its refusal. */
   async deploy(onaccepted?: () => void): Promise<void> {
     const [{ verb, body }, files] = [this.order, { ...this.files }];
-    // an older node has no objections, and refuses the field
     const accept = this.objections.length > 0 && this.isAccepted && { accept: true };
     if (verb === 'deploy' && differ((await this.read()).files, this.saved)) {
       throw new Error('Somebody has changed the files since you opened them: copy your changes, and open the project again.');

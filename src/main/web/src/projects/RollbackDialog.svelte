@@ -33,7 +33,7 @@
     {#if error}<Warning tone="bad" text={error} />{/if}
   </div>
   {#snippet buttons()}
-    <button class="main" disabled={!checked || project.isRunning || (Boolean(checked.objections?.length) && !isAccepted)} onclick={() => project.rollBack(deploy.number, isAccepted, onstarted).catch(fail)}>Roll back</button>
+    <button class="main" disabled={!checked || project.isRunning || (checked.objections.length > 0 && !isAccepted)} onclick={() => project.rollBack(deploy.number, isAccepted, onstarted).catch(fail)}>Roll back</button>
   {/snippet}
 </Dialog>
 

@@ -16,8 +16,7 @@ export interface Checked {
   folder: string;
   services: Step[];
   warnings: string[];
-  /** An older node has none. */
-  objections?: string[];
+  objections: string[];
 }
 
 /** A project whose files the cluster keeps. */

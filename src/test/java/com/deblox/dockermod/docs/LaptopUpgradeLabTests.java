@@ -5,11 +5,11 @@ import java.nio.file.Path;
 
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.SshServer;
+import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -37,11 +37,10 @@ class LaptopUpgradeLabTests extends AbstractUpgradeLabTests {
 	@TempDir
 	private Path home;
 
-	@ParameterizedTest
-	@MethodSource("releasesThatJoin")
-	void oldCommandAndOldContextsDeployAndOpenAConsole(String release) throws IOException, InterruptedException {
+	@Test
+	void oldCommandAndOldContextsDeployAndOpenAConsole() throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
-		install(build(release));
+		install(build(Released.latest()));
 		SshServer sshd = SshServer.start("node3", SshServer.createKey(this.home));
 		try {
 			onLaptop(

@@ -25,10 +25,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 public record Sample(String origin, ObjectNode json, boolean isInput, @Nullable Recording recording) {
 
 	/**
-	 * The fields that are gone without harm. 8654da69 writes {@code bridge} and never
-	 * reads it. It needs {@code checksRights} on the wire, where it is always true.
+	 * The fields that are gone without harm: the release writes them, and never reads
+	 * them.
 	 */
-	private static final Set<String> RETIRED = Set.of("fields/dockermod.checkup/bridge", "values/checksRights");
+	private static final Set<String> RETIRED = Set.of("fields/dockermod.node/checksRights",
+			"fields/dockermod.container/ownerVerified");
 
 	public String written() {
 		return text("written");

@@ -48,13 +48,6 @@ abstract class AbstractFeatureUpgradeLabTests extends AbstractUpgradeLabTests {
 		return features;
 	}
 
-	/** Runs the {@code dockermod} command of an old build against node1. */
-	static void checkCommand(Path old) {
-		assertThat(command(old, "nodes")).contains(Lab.NODES);
-		assertThat(command(old, "ps")).contains("plain1", "plain2");
-		assertThat(command(old, "logs", "plain1")).contains("I am plain1");
-	}
-
 	/** A planned restart of a node must not end the lease of any host. */
 	void withoutInterruption(Runnable restart) {
 		List<String> before = new ArrayList<>();

@@ -13,14 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.cluster.discovery.OldestRelease;
 import com.deblox.dockermod.lab.FailoverLab;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
-import com.deblox.dockermod.released.Released;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,11 +63,6 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 	private int round;
 
 	private boolean finished;
-
-	/** Returns the releases whose nodes run in one cluster with today's. */
-	protected static List<String> releasesThatJoin() throws IOException {
-		return List.of(OldestRelease.NAME, Released.latest());
-	}
 
 	/** Returns the application of a commit, or skips the test. */
 	public Path build(String commit) throws IOException, InterruptedException {
@@ -116,13 +109,6 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 		lab.run("stop", node.name());
 		start(node);
 		await(240).until(node::isReady);
-	}
-
-	/** Upgrades a node to a release that lies between its own and today's build. */
-	public void upgrade(LabNode node, Path release) {
-		lab.run("stop", node.name());
-		lab.start(release, node.name());
-		awaitCluster();
 	}
 
 	/** Stops all nodes, and starts them with today's build. */

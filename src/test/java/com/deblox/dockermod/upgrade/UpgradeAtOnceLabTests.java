@@ -11,16 +11,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The nodes of an early release do not mix with today's. After an upgrade of all nodes at
- * once, its containers still run, its data opens, and its command works.
+ * The nodes of a build before the release do not mix with today's. After an upgrade of
+ * all nodes at once, its containers still run, and its data opens. The
+ * {@code Released*Tests} open the data of the builds between these.
  */
 @Tag("release-upgrade")
 class UpgradeAtOnceLabTests extends AbstractFeatureUpgradeLabTests {
 
 	private static final String FIRST = "8654da69";
 
+	private static final String LAST = "4fc1cf94";
+
 	@ParameterizedTest
-	@ValueSource(strings = { FIRST, "53790888", "edc1c718", "d1d9fb84", "922099c1", "55c2a311", "37198ba8" })
+	@ValueSource(strings = { FIRST, "d1d9fb84", LAST })
 	void upgradeIsRefusedNodeByNodeAndKeepsAllDataWhenDoneAtOnce(String release)
 			throws IOException, InterruptedException {
 		Path old = build(release);
@@ -30,15 +33,18 @@ class UpgradeAtOnceLabTests extends AbstractFeatureUpgradeLabTests {
 		use(features, node1, node3);
 		use(features, node3, node1);
 		check(features);
-		checkRefused(today, "which is too old for node1");
+		if (release.equals(LAST)) {
+			checkRefused(today, "which is too old for node1");
+		}
 
 		restartAll(node1, features);
 		check(features);
-		checkCommand(old);
 		use(features, node1, node2);
 
-		checkRefused(old, "node1 at \\S+ runs a release of DockerMod before");
-		upgrade(node1);
+		if (release.equals(LAST)) {
+			checkRefused(old, "node1 at \\S+ runs a release of DockerMod before 4cfd6c70");
+			upgrade(node1);
+		}
 		check(features);
 		finish();
 	}

@@ -4,23 +4,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
+import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster of one of the two latest releases keeps all its features and data during an
- * upgrade in which hosts are lost, a node rolls back, and all nodes stop.
+ * A cluster of the latest release keeps all its features and data during an upgrade in
+ * which hosts are lost, a node rolls back, and all nodes stop.
  */
 @Tag("release-upgrade")
 class UpgradeWithFaultsLabTests extends AbstractFeatureUpgradeLabTests {
 
-	@ParameterizedTest
-	@MethodSource("releasesThatJoin")
-	void upgradeWhenHostsAreLostAndANodeRollsBackKeepsEveryFeatureAndAllData(String release)
+	@Test
+	void upgradeWhenHostsAreLostAndANodeRollsBackKeepsEveryFeatureAndAllData()
 			throws IOException, InterruptedException {
-		Path old = build(release);
+		Path old = build(Released.latest());
 		List<UpgradeFeature> features = installAndUpgradeFirstNode(old);
 
 		// from an old node to a new one
@@ -42,6 +44,12 @@ class UpgradeWithFaultsLabTests extends AbstractFeatureUpgradeLabTests {
 		check(features);
 		checkCommand(old);
 		finish();
+	}
+
+	private static void checkCommand(Path old) {
+		assertThat(command(old, "nodes")).contains(Lab.NODES);
+		assertThat(command(old, "ps")).contains("plain1", "plain2");
+		assertThat(command(old, "logs", "plain1")).contains("I am plain1");
 	}
 
 	/** The host looks dead to the others, but its plain containers keep running. */

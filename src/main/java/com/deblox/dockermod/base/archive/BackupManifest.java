@@ -30,19 +30,8 @@ public record BackupManifest(ObjectNode json) {
 
 	static final String CHECKSUMS = "checksums";
 
-	private static final int PLAIN = 1;
-
-	/** An older node would start the project without the blobs of its snapshots. */
-	private static final int WITH_SNAPSHOTS = 2;
-
-	/** An older node would start an empty database in place of a dump. */
-	private static final int WITH_DUMPS = 3;
-
-	/** An older node would drop a database's settings, or load a dump over files. */
-	private static final int WITH_FILES_BESIDE_DUMPS = 4;
-
-	/** An older node would start a scheduled service at once. */
-	private static final int WITH_SCHEDULES = 5;
+	/** The number that this version writes. It reads all lower ones alike. */
+	private static final int FORMAT = 5;
 
 	/** Takes anything but an object for an empty manifest. */
 	public static BackupManifest of(JsonNode json) {
@@ -55,7 +44,7 @@ public record BackupManifest(ObjectNode json) {
 
 	/** Begins the manifest of a host's part. */
 	public static BackupManifest ofPart(String kind, String name, String node, Instant time) {
-		ObjectNode json = empty().json.put("format", PLAIN).put("kind", kind).put("name", name);
+		ObjectNode json = empty().json.put("format", FORMAT).put("kind", kind).put("name", name);
 		json.put("dockerInstance", node).put("time", time.toString()).put("allFiles", true);
 		List.of("volumes", "folders", "writtenFolders").forEach(json::putArray);
 		return new BackupManifest(json);
@@ -80,20 +69,16 @@ public record BackupManifest(ObjectNode json) {
 	}
 
 	public boolean hasKnownFormat() {
-		return format() >= PLAIN && format() <= WITH_SCHEDULES;
+		return format() >= 1 && format() <= FORMAT;
 	}
 
 	/** Refuses an upload that this version could misread. */
 	public void checkFormat() {
 		if (!hasKnownFormat() || !this.json.path("volumes").isArray()) {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
-					"The manifest.json of the archive does not have the format " + PLAIN + " to " + WITH_SCHEDULES
+					"The manifest.json of the archive does not have the format 1 to " + FORMAT
 							+ ": restore it with the version of DockerMod that made it");
 		}
-	}
-
-	public boolean mayHaveSnapshots() {
-		return format() >= WITH_SNAPSHOTS;
 	}
 
 	/** Whether it is from the one release that left files out by their names. */
@@ -322,18 +307,6 @@ public record BackupManifest(ObjectNode json) {
 		this.json.set("project", JsonMapper.shared().valueToTree(project));
 	}
 
-	public void markSnapshots() {
-		raiseFormat(WITH_SNAPSHOTS);
-	}
-
-	public void markSchedules() {
-		raiseFormat(WITH_SCHEDULES);
-	}
-
-	private void raiseFormat(int needed) {
-		this.json.put("format", Math.max(format(), needed));
-	}
-
 	public void setErrors(List<String> errors) {
 		errors.forEach(this.json.put("complete", errors.isEmpty()).putArray("errors")::add);
 	}
@@ -345,17 +318,13 @@ public record BackupManifest(ObjectNode json) {
 			.forEach((field) -> part.json.path(field).forEach(array(field)::add));
 	}
 
-	/** Adds the fields that concern all parts, and takes the lowest safe format. */
+	/** Adds the fields that concern all parts. */
 	public void finish(BackupManifest common) {
-		this.json.setAll(common.json);
+		this.json.setAll(common.json).put("format", FORMAT);
 		this.json.path("mounts")
 			.valueStream()
 			.filter((one) -> one.has("copy") && texts(this.json, "failedDatabases").contains(text(one, "container")))
 			.forEach((one) -> ((ObjectNode) one).remove(List.of("database", "reason")));
-		if (!dumps().isEmpty()) {
-			boolean hasFiles = dumps().stream().anyMatch((one) -> !one.copied().isEmpty() || !one.settings().isEmpty());
-			raiseFormat(hasFiles ? WITH_FILES_BESIDE_DUMPS : WITH_DUMPS);
-		}
 	}
 
 	private ArrayNode array(String field) {

@@ -67,7 +67,7 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 	}
 
 	/**
-	 * Whether its daemon certainly has all layers. An older node can withhold the
+	 * Whether its daemon certainly has all layers. An older daemon does not list the
 	 * manifests.
 	 */
 	public boolean isWhole() {

@@ -51,8 +51,8 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 	private static final String SEPARATOR = "/";
 
 	/**
-	 * An older node treats an unknown role as an administrator. So a reader is sent to
-	 * other nodes as a user whose name has this prefix, and who owns nothing there.
+	 * A node treats an unknown role as an administrator. So a reader is sent to other
+	 * nodes as a user whose name has this prefix, and who owns nothing there.
 	 */
 	private static final String READER = "~";
 
@@ -98,8 +98,7 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 	/**
 	 * Reads a caller in the form that nodes send to each other.
 	 * @param text the text that {@link #toText()} returned
-	 * @return the caller; an administrator if the text is only a name, as from an older
-	 * node
+	 * @return the caller; an administrator if the text is only a name
 	 */
 	public static Caller parse(String text) {
 		for (Role role : List.of(Role.USER, Role.VIEWER)) {

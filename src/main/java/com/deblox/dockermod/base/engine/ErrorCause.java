@@ -20,7 +20,7 @@ public enum ErrorCause {
 	/** Another node or a daemon has got the request, and its answer is missing. */
 	UNKNOWN_RESULT,
 
-	/** None of the others. A daemon or an older node sends no cause at all. */
+	/** None of the others. A daemon sends no cause at all. */
 	OTHER;
 
 	public static final String HEADER = "X-DockerMod-Cause";

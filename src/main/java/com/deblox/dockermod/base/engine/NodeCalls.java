@@ -11,25 +11,21 @@ public final class NodeCalls {
 
 	/**
 	 * Sends a request to a node.
-	 * @param lack what an older node cannot do, as in {@link #older}
 	 * @return its response, which is no error. The caller closes it
 	 */
-	public static EngineResponse send(Engine cluster, NodeName node, EngineRequest request, String lack) {
+	public static EngineResponse send(Engine cluster, NodeName node, EngineRequest request) {
 		EngineResponse response = cluster.execute(request.withNode(node));
 		if (response.isError()) {
 			response.close();
-			throw older(node, lack);
+			throw older(node);
 		}
 		return response;
 	}
 
-	/**
-	 * Creates the failure for an older node.
-	 * @param lack what it cannot do, such as {@code cannot run compose}
-	 */
-	public static EngineException older(NodeName node, String lack) {
+	/** Creates the failure for a node that is too old for a request. */
+	public static EngineException older(NodeName node) {
 		return new EngineException(ErrorCode.NOT_SUPPORTED, node,
-				node + " has an older version of DockerMod, which " + lack + ": upgrade " + node + " first");
+				node + " has an older version of DockerMod, which cannot do this: upgrade " + node + " first");
 	}
 
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the <a href="https://www.w3.org/TR/trace-context/#trace-id">id of the
  * trace</a> (32 hexadecimal digits), a hyphen, and the id of the request's own span (16
- * digits). A node of an older version sends the first part only
+ * digits)
  * @param parent the client's span, or {@code null} if the client sent none, and on the
  * nodes to which the request is forwarded
  */
@@ -57,7 +57,7 @@ public record RequestId(String value, @Nullable TraceParent parent) {
 
 	/**
 	 * The id of the request's own span.
-	 * @return 16 hexadecimal digits; empty in the id of a node of an older version
+	 * @return 16 hexadecimal digits; empty if the value has only the first part
 	 */
 	public String spanId() {
 		return (this.value.length() > TRACE_LENGTH) ? this.value.substring(TRACE_LENGTH + 1) : "";

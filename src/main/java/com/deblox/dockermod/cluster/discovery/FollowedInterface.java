@@ -12,9 +12,8 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Updates the node's address from the interface in {@code cluster.yaml}. That file also
- * has the address that the interface had when it was written, which older versions need.
- * An address that is set anywhere else stays as it is, because it can be on another
- * interface on purpose.
+ * has the address that the interface had when it was written. An address that is set
+ * anywhere else stays as it is, because it can be on another interface on purpose.
  */
 public final class FollowedInterface implements EnvironmentPostProcessor {
 

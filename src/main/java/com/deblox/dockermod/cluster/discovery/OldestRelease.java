@@ -7,12 +7,12 @@ import com.hazelcast.cluster.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The oldest release whose nodes can be in one cluster with this node: the last but one.
+ * The oldest release whose nodes can be in one cluster with this node: the latest one.
  * The versions of two builds can be equal, so their capabilities tell them apart.
  */
 public final class OldestRelease {
 
-	public static final String NAME = "59082e28";
+	public static final String NAME = "4cfd6c70";
 
 	/**
 	 * The capabilities of that release. This node takes them for granted, but must
@@ -23,7 +23,8 @@ public final class OldestRelease {
 			"FILE_MOUNTS", "FOLDER_MOUNTS", "VOLUME_HOMES", "DEPLOYS", "HOOKS", "HISTORY", "RESTORE_STARTS",
 			"RESTORE_SUBFOLDERS", "INGRESS", "SNAPSHOTS", "SECRETS", "HOLDS", "MIDDLEWARES", "RESTORE_COPIES",
 			"BACKUP_LABELS", "TRUSTED_PROXIES", "SITE_OPTIONS", "FULL_HOMES", "RESTORE_DEPLOYS", "BACKUP_TRIES",
-			"TASKS", "SCHEDULES", "LIVE_BACKUPS", "IMAGE_SPELLINGS", "FAILOVER_LABEL", "RESTORE_SKIPS", "KEPT_LOGS");
+			"TASKS", "SCHEDULES", "LIVE_BACKUPS", "IMAGE_SPELLINGS", "FAILOVER_LABEL", "RESTORE_SKIPS", "KEPT_LOGS",
+			"LOST_DATA", "UPDATE_HOOKS", "WILDCARDS", "GIT");
 
 	private OldestRelease() {
 	}

@@ -17,19 +17,7 @@ import com.hazelcast.config.MemberAttributeConfig;
  */
 public enum Capability {
 
-	/** It protects the data that was lost with a host, and restores only that. */
-	LOST_DATA,
-
-	/** It runs {@code pre_stop} in the containers that an update names. */
-	UPDATE_HOOKS,
-
-	/**
-	 * It reads sites with wildcards, and renews certificates through the DNS challenge.
-	 */
-	WILDCARDS,
-
-	/** It follows branches, and knows the problems of those and of tokens. */
-	GIT;
+	;
 
 	static final Set<Capability> ALL = Set.of(values());
 
@@ -39,8 +27,6 @@ public enum Capability {
 
 	static void publish(MemberAttributeConfig attributes) {
 		attributes.setAttribute(HazelcastSettings.CAPABILITIES, OWN);
-		// released names stay, although only nodes that are too old read these two
-		attributes.setAttribute("dockermod.batches", "true").setAttribute("dockermod.problems", "true");
 	}
 
 	static Set<Capability> of(Member member) {

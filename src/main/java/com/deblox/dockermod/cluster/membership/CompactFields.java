@@ -32,14 +32,6 @@ public final class CompactFields {
 		return reader.getFieldKind(field) != FieldKind.NOT_AVAILABLE;
 	}
 
-	public static String textIfThere(CompactReader reader, String field) {
-		return isThere(reader, field) ? text(reader, field) : "";
-	}
-
-	public static Map<String, String> mapIfThere(CompactReader reader, String field) {
-		return isThere(reader, field) ? map(reader, field) : Map.of();
-	}
-
 	/** Reads bytes, which are empty if the field is null. */
 	public static byte[] bytes(CompactReader reader, String field) {
 		byte[] bytes = reader.readArrayOfInt8(field);

@@ -52,7 +52,7 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 				|| (hasName(lost) && (hasEngine(lost) || lost.engineId() == null) && !lost.host().equals(this.rival));
 	}
 
-	/** Nodes of older versions have no identity, so the order of the members decides. */
+	/** Without an identity, the order of the members decides. */
 	private boolean wins(NodeRecord other, @Nullable Member member) {
 		HostIdentity theirs = other.identity();
 		if (theirs == null || theirs.since() == this.own.since()) {

@@ -102,8 +102,7 @@ public final class IdentityGuard {
 	/**
 	 * Whether the cluster last knew this same host under this name when the node began to
 	 * serve. If so, the containers that the cluster remembers for the node belong to this
-	 * daemon. A record of an older version does not count, because that version kept no
-	 * files about them.
+	 * daemon. A record without an identity does not count.
 	 */
 	public boolean isReturning() {
 		return this.isReturning;

@@ -35,13 +35,10 @@ public record Node(NodeName name, NodeState state, Instant since, boolean regist
 		return !this.capabilities.contains(capability);
 	}
 
-	/**
-	 * Refuses a request that this node is too old for.
-	 * @param lack what it cannot do, as in {@link NodeCalls#older}
-	 */
-	public void require(Capability capability, String lack) {
+	/** Refuses a request that this node is too old for. */
+	public void require(Capability capability) {
 		if (lacks(capability)) {
-			throw NodeCalls.older(this.name, lack);
+			throw NodeCalls.older(this.name);
 		}
 	}
 

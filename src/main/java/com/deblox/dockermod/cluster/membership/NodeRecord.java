@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
@@ -29,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaving whether the node is stopping
  * @param page the address at which browsers reach the node's web UI, or empty
  * @param disk the disk of its daemon, or {@code null} if the node cannot measure it
- * @param identity the identity of its host, or {@code null} if an older version wrote the
- * record
+ * @param identity the identity of its host, or {@code null} if it is unknown
  */
 record NodeRecord(NodeName name, UUID member, String address, Map<String, String> labels, boolean engineUp,
 		Instant since, @Nullable Instant lostSince, @Nullable DaemonInfo engine, String version,
@@ -87,24 +85,23 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 					(lostSince != null) ? Instant.parse(lostSince) : null, readEngine(reader),
 					CompactFields.text(reader, "dockermodVersion"), readTracking(reader), reader.readBoolean("leaving"),
 					CompactFields.text(reader, "page"), readDisk(reader),
-					HostIdentity.parse(CompactFields.textIfThere(reader, "identity")));
+					HostIdentity.parse(CompactFields.text(reader, "identity")));
 		}
 
 		private static @Nullable DiskSpace readDisk(CompactReader reader) {
-			if (!CompactFields.isThere(reader, "diskTotal") || reader.readInt64("diskTotal") == 0) {
+			if (reader.readInt64("diskTotal") == 0) {
 				return null;
 			}
 			String fullSince = reader.readString("diskFullSince");
 			return new DiskSpace(reader.readInt64("diskFree"), reader.readInt64("diskTotal"),
-					(fullSince != null) ? Instant.parse(fullSince) : null,
-					Objects.requireNonNullElse(CompactFields.textIfThere(reader, "diskUsage"), ""));
+					(fullSince != null) ? Instant.parse(fullSince) : null, CompactFields.text(reader, "diskUsage"));
 		}
 
 		private static TrackingStatus readTracking(CompactReader reader) {
 			String last = reader.readString("trackedLast");
 			return new TrackingStatus(Duration.ofMillis(reader.readInt64("trackingInterval")),
 					reader.readBoolean("tracked"), (last != null) ? Instant.parse(last) : null,
-					Duration.ofMillis(CompactFields.isThere(reader, "listTime") ? reader.readInt64("listTime") : 0));
+					Duration.ofMillis(reader.readInt64("listTime")));
 		}
 
 		private static @Nullable DaemonInfo readEngine(CompactReader reader) {
@@ -138,8 +135,6 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 			writer.writeBoolean("tracked", tracking.current());
 			writer.writeString("trackedLast", (tracking.last() != null) ? tracking.last().toString() : null);
 			writer.writeBoolean("leaving", node.leaving());
-			// other versions send the requests of users only to nodes with this field
-			writer.writeBoolean("checksRights", true);
 			writer.writeString("page", node.page());
 			DiskSpace disk = (node.disk() != null) ? node.disk() : new DiskSpace(0, 0, null);
 			writer.writeInt64("diskFree", disk.free());

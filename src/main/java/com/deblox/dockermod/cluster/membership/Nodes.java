@@ -224,16 +224,6 @@ public final class Nodes {
 		return (node != null) ? this.members.get(node.member()) : null;
 	}
 
-	/** Returns the sorted names of the members that lack a capability. */
-	public List<NodeName> lacking(Capability capability) {
-		return this.members.values()
-			.stream()
-			.filter((member) -> !Capability.of(member).contains(capability))
-			.map(Members::nameOf)
-			.sorted()
-			.toList();
-	}
-
 	/** Gets the address at which a member accepts streams from other nodes. */
 	public static InetSocketAddress streamAddress(Member member) {
 		return new InetSocketAddress(member.getAddress().getHost(),

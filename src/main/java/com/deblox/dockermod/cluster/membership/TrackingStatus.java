@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param last the time of the last comparison; {@code null} while {@code current}, or if
  * there was none
  * @param listTime the time that the daemon has lately needed to list all containers; zero
- * if it is short, or the node is older
+ * if it is short
  */
 public record TrackingStatus(Duration interval, boolean current, @Nullable Instant last, Duration listTime) {
 

@@ -128,10 +128,6 @@ public final class PeerCalls implements MeterBinder {
 		return member;
 	}
 
-	/**
-	 * Uses an error code that older nodes know, too, when the node that received the
-	 * request sends it itself.
-	 */
 	static EngineException stopping(NodeName node) {
 		return new EngineException(ErrorCode.NODE_LOST, node,
 				node + " is being stopped, and its Docker engine got no request. Try again when the node is back");

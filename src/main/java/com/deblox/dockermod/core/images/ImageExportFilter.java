@@ -46,10 +46,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class ImageExportFilter implements EngineFilter, AutoCloseable {
 
-	/**
-	 * The header with the name of the node that gets the copy. Older nodes do not send
-	 * it.
-	 */
+	/** The header with the name of the node that gets the copy. */
 	public static final String TARGET = "X-DockerMod-Copy-To";
 
 	private static final Logger logger = LoggerFactory.getLogger(ImageExportFilter.class);

@@ -77,9 +77,8 @@ record ImageTag(String tag, NodeName node, String content, String id, boolean is
 		public ImageTag read(CompactReader reader) {
 			return new ImageTag(CompactFields.text(reader, "tag"), new NodeName(CompactFields.text(reader, "node")),
 					CompactFields.text(reader, "content"), CompactFields.text(reader, "id"),
-					reader.readBoolean("local"), reader.readInt64("changed"),
-					CompactFields.isThere(reader, "pushed") && reader.readBoolean("pushed"),
-					CompactFields.isThere(reader, "assumed") && reader.readBoolean("assumed"));
+					reader.readBoolean("local"), reader.readInt64("changed"), reader.readBoolean("pushed"),
+					reader.readBoolean("assumed"));
 		}
 
 		@Override

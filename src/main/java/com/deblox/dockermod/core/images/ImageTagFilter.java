@@ -44,8 +44,7 @@ public final class ImageTagFilter implements EngineFilter {
 
 	/**
 	 * The field with the layers of an image in the containerd store. It can have a layer
-	 * in another compression, and then needs it all the same. Older nodes do not check
-	 * that, and read only {@code Layers}.
+	 * in another compression, and then needs it all the same.
 	 */
 	public static final String UNPACKED = "UnpackedLayers";
 

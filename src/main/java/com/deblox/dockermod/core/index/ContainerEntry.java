@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param created when it was created, in seconds since 1970
  * @param networks the names of its networks, without those that every daemon has
  * @param files the folders and files of the host that it mounts, and its named volumes,
- * sorted; {@code null} if its node is older than this field
+ * sorted; {@code null} if they are unknown
  */
 public record ContainerEntry(String id, NodeName node, List<String> names, String image, String state,
 		@Nullable String health, @Nullable Integer exitCode, long since, Map<String, String> labels, long created,

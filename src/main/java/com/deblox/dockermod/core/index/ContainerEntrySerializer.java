@@ -21,7 +21,6 @@ final class ContainerEntrySerializer implements CompactSerializer<ContainerEntry
 	/** The field by which the cluster removes the entries of a forgotten node. */
 	private static final String NODE = "node";
 
-	/** Older nodes do not write this field. */
 	private static final String FILES = "files";
 
 	/** More than a cluster ever has; limits the memory. */
@@ -52,7 +51,7 @@ final class ContainerEntrySerializer implements CompactSerializer<ContainerEntry
 	}
 
 	private static @Nullable List<String> files(CompactReader reader) {
-		String[] files = CompactFields.isThere(reader, FILES) ? reader.readArrayOfString(FILES) : null;
+		String[] files = reader.readArrayOfString(FILES);
 		return (files != null) ? ContainerListReader.shared(List.of(files)) : null;
 	}
 
@@ -75,8 +74,6 @@ final class ContainerEntrySerializer implements CompactSerializer<ContainerEntry
 		writer.writeNullableInt32("exitCode", entry.exitCode());
 		writer.writeInt64("since", entry.since());
 		CompactFields.map(writer, "labels", entry.labels());
-		// other versions ignore the owner in the labels without this field
-		writer.writeBoolean("ownerVerified", true);
 		writer.writeInt64("created", entry.created());
 		CompactFields.list(writer, "networks", entry.networks());
 		// every entry of a class must have the same fields

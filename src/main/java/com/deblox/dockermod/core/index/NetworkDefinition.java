@@ -43,7 +43,7 @@ public record NetworkDefinition(String id, String name, String text, Instant cre
 		return of(definition, definition.toString());
 	}
 
-	/** Reads what {@link #text()} returned; older nodes write nothing. */
+	/** Reads what {@link #text()} returned. An empty text is no definition. */
 	static @Nullable NetworkDefinition ofText(String text) {
 		if (text.isEmpty()) {
 			return null;

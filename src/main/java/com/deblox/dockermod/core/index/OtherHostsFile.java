@@ -68,8 +68,6 @@ final class OtherHostsFile implements AutoCloseable {
 	/** The characters that further texts may have: at first as many as the first text. */
 	private int room;
 
-	private boolean hasAppended;
-
 	OtherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
 			ShardedMap<ResourceEntry> resources, Set<String> ownCopies, SealedFile file) {
 		this.ownCopies = ownCopies;
@@ -168,7 +166,6 @@ final class OtherHostsFile implements AutoCloseable {
 		if (this.room <= 0 || !this.file.isCurrent()) {
 			return false;
 		}
-		this.hasAppended = true;
 		String text = changed.encode();
 		this.room -= text.length();
 		return this.room > 0 && this.file.append(Map.of(NAME, text));
@@ -176,7 +173,6 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private boolean rewrite(KnownHosts known, List<String> copies) {
 		this.room = 0;
-		this.hasAppended = false;
 		StoredHosts stored = new StoredHosts(known,
 				this.containers.values().stream().map(StoredHosts.Container::of).filter(this::isOfOtherHost).toList(),
 				this.resources.values().stream().map(StoredHosts.Resource::of).filter(this::isOfOtherHost).toList(),
@@ -187,20 +183,11 @@ final class OtherHostsFile implements AutoCloseable {
 		return !this.hasFailed;
 	}
 
-	/** Leaves a single text, which is what older versions expect. */
-	private synchronized void compact() {
-		this.room = 0;
-		save();
-		if (this.hasAppended) {
-			rewrite(this.saved, this.savedCopies);
-		}
-	}
-
 	@Override
 	public void close() {
 		this.task.closeWithoutInterrupt();
 		if (this.file.isStored()) {
-			compact();
+			save();
 		}
 	}
 

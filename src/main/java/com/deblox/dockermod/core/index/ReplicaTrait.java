@@ -29,8 +29,7 @@ public enum ReplicaTrait {
 	AFFINITY;
 
 	/**
-	 * The key among the labels of an entry, where older nodes pass it on. Containers do
-	 * not have this label.
+	 * The key among the labels of an entry. Containers do not have this label.
 	 */
 	public static final String KEY = "dockermod.traits";
 

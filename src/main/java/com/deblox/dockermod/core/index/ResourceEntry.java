@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param project the compose project that it ties to its home, as in
  * {@link ProjectName#key()}, or an empty string
  * @param owner the owner, or {@code null} if it belongs to the administrators
- * @param storage the storage of a volume; {@link VolumeStorage#HOST} for a network, and
- * for a volume of a node that is older than this field
+ * @param storage the storage of a volume; {@link VolumeStorage#HOST} for a network
  * @param network the network as a daemon shows it, if it belongs to the cluster: other
  * hosts can create it with the same id, also while this one is lost. {@code null} for a
  * volume, and for a network that was created directly at the daemon
@@ -77,13 +76,13 @@ public record ResourceEntry(Kind kind, String name, NodeName node, String projec
 
 		@Override
 		public ResourceEntry read(CompactReader reader) {
-			String away = CompactFields.textIfThere(reader, "awayProject");
+			String away = CompactFields.text(reader, "awayProject");
 			return new ResourceEntry(CompactFields.text(reader, "kind").equals("volume") ? Kind.VOLUME : Kind.NETWORK,
 					CompactFields.text(reader, "name"), new NodeName(CompactFields.text(reader, "node")),
 					away.isEmpty() ? CompactFields.text(reader, "project") : away, owner(reader),
-					VolumeStorage.parse(CompactFields.textIfThere(reader, "storage")),
-					NetworkDefinition.ofText(CompactFields.textIfThere(reader, "network")))
-				.withHome(CompactFields.textIfThere(reader, "home"));
+					VolumeStorage.parse(CompactFields.text(reader, "storage")),
+					NetworkDefinition.ofText(CompactFields.text(reader, "network")))
+				.withHome(CompactFields.text(reader, "home"));
 		}
 
 		private static @Nullable String owner(CompactReader reader) {
@@ -96,7 +95,8 @@ public record ResourceEntry(Kind kind, String name, NodeName node, String projec
 			writer.writeString("kind", (entry.kind() == Kind.VOLUME) ? "volume" : "network");
 			writer.writeString("name", entry.name());
 			writer.writeString("node", entry.node().value());
-			// an older node would take the volume's node for a second home
+			// the release reads the project of a volume that is away from a field of its
+			// own
 			boolean isAway = !entry.home().equals(entry.node());
 			writer.writeString("project", isAway ? "" : entry.project());
 			writer.writeString("awayProject", isAway ? entry.project() : null);

@@ -90,8 +90,7 @@ public final class ResourceIndex {
 
 	/**
 	 * Finds a network that spans hosts. Of two hosts with one slice, only the first
-	 * counts: an older node copies the slice with the network, and two sides of a split
-	 * can choose the same one.
+	 * counts: two sides of a split can choose the same one.
 	 * @return the network as each node has it, in a new map; empty for other networks
 	 */
 	public Map<NodeName, Overlay> overlays(String name) {

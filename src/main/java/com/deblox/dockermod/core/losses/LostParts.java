@@ -246,9 +246,9 @@ public final class LostParts {
 	 */
 	public void checkRetired(ProjectName project) {
 		open().filter((part) -> part.project().equals(project) && competes(part)).findFirst().ifPresent((part) -> {
-			throw new EngineException(ErrorCode.CONFLICT, null, hostOf(part)
-					+ " has returned, and still has containers or volumes of " + project.name()
-					+ " that were replaced: try again in a minute. If this lasts, upgrade that node, or read its log");
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					hostOf(part) + " has returned, and still has containers or volumes of " + project.name()
+							+ " that were replaced: try again in a minute. If this lasts, read that node's log");
 		});
 	}
 

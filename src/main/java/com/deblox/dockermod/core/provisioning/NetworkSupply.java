@@ -231,7 +231,7 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 				create(name, node, definition.json(), context);
 				return;
 			}
-			// one that was created directly at the daemon, or by an older node
+			// one that was created directly at the daemon
 			List<NodeName> others = this.nodes.up().stream().filter((other) -> !other.equals(node)).toList();
 			for (NodeResponse response : NetworkSupply.this.ask.apply(others, inspect(name, context))) {
 				JsonNode inspected = response.json();

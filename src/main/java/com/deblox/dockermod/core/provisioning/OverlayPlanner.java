@@ -291,10 +291,7 @@ public final class OverlayPlanner {
 	 */
 	record Hosts(Nodes nodes, FanOut fanOut, OperationDeadlines deadlines) {
 
-		/**
-		 * Returns the hosts that answer. The first host must answer, and no node may be
-		 * older.
-		 */
+		/** Returns the hosts that answer. The first host must answer. */
 		Map<NodeName, OverlayHost> askAll(NodeName first, RequestContext context) {
 			EngineRequest request = EngineRequest.of("GET", OverlayHost.PATH, context.privileged(),
 					this.deadlines.quick().skippable());
@@ -310,10 +307,6 @@ public final class OverlayPlanner {
 				OverlayHost host = OverlayHost.of(response);
 				if (host != null) {
 					hosts.put(response.node(), host);
-				}
-				else if (response instanceof NodeResponse.Answered && response.status() == 404) {
-					throw new EngineException(ErrorCode.NOT_SUPPORTED, response.node(), response.node()
-							+ " runs a version of DockerMod that knows no networks over hosts: upgrade it first");
 				}
 				else if (first.equals(response.node())) {
 					throw (response instanceof NodeResponse.Failed failed) ? failed.failure()

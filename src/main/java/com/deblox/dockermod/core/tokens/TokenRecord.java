@@ -41,7 +41,7 @@ public record TokenRecord(SignedToken token, boolean revoked) {
 
 	/**
 	 * Whether the holder can renew the token. The id tells that, since a record can come
-	 * from a certificate or from an older node.
+	 * from a certificate .
 	 */
 	public boolean isRenewable() {
 		return id().contains(SEPARATOR + RENEWABLE) && this.token.caller().share() == null;

@@ -26,8 +26,8 @@ import com.deblox.dockermod.core.routing.Cluster;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tells all nodes of a departure, and waits until their clients have followed it. An
- * older or a silent node keeps no container from stopping.
+ * Tells all nodes of a departure, and waits until their clients have followed it. A
+ * silent node keeps no container from stopping.
  */
 record ClusterTraffic(Cluster cluster, ContainerIndex index, TrafficProperties properties) implements Traffic {
 

@@ -90,7 +90,7 @@ public final class BackupFilter implements EngineFilter {
 	}
 
 	private BackupPlan plan(EngineRequest request) {
-		return this.planner.get().plan(orderOf(request), request.flag(BackupMode.DUMPS));
+		return this.planner.get().plan(orderOf(request));
 	}
 
 	private EngineResponse backup(EngineRequest request) {
@@ -98,14 +98,8 @@ public final class BackupFilter implements EngineFilter {
 		if (unpacked != null) {
 			return this.transfer.get().send(unpacked);
 		}
-		BackupPlan plan = plan(request);
-		// a node that asks for dumps has checked this itself
-		if (plan.mounts().isEmpty() && !request.flag(BackupMode.DUMPS)) {
-			throw BackupPlan.isEmpty(plan.selection().order().name(), plan.errors());
-		}
 		HostBackup archive = this.sequence.get()
-			.begin(plan, modeOf(request), request.path().parameter("output"), request.flag(BackupMode.NOTES),
-					request.context());
+			.begin(plan(request), modeOf(request), request.path().parameter("output"), request.context());
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}

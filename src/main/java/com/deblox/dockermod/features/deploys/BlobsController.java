@@ -82,7 +82,7 @@ class BlobsController {
 		ProjectTarget target = ProjectsController.target(this.projects, name, node, owner, ProjectTarget.Purpose.DEPLOY,
 				request);
 		Caller caller = target.context().caller();
-		// refuses the clients that may not deploy, and a cluster with an older node
+		// refuses the clients that may not deploy
 		this.projects.receiverOfBlobs(target);
 		try (PermitPool.Permit _ = this.uploads.acquire(caller, PATIENCE)) {
 			return Map.of("id",

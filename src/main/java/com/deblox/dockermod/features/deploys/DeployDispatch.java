@@ -24,25 +24,20 @@ import org.jspecify.annotations.Nullable;
  */
 record DeployDispatch(Cluster cluster, ProjectDirectory directory, ProjectPlaces places, DeployTurns turns) {
 
-	static final String NO_DEPLOYS = "cannot deploy a project";
-
-	static final String NO_COMPOSE = "cannot run compose";
-
 	private static final Duration SILENCE = Duration.ofMinutes(3);
 
 	EngineResponse awaitTurn(ProjectId project, ProjectChange.Kind kind, Duration patience, RequestContext context) {
 		return this.turns.open(this.cluster.self(), project, kind, patience, context);
 	}
 
-	EngineResponse toHome(ProjectId project, DockerPath path, RequestContext context, String lack) {
-		return NodeCalls.send(this.cluster, this.cluster.node(project.node()).name(), request(project, path, context),
-				lack);
+	EngineResponse toHome(ProjectId project, DockerPath path, RequestContext context) {
+		return NodeCalls.send(this.cluster, this.cluster.node(project.node()).name(), request(project, path, context));
 	}
 
 	/** This node removes what is left of a project whose home is gone for good. */
-	EngineResponse toRemover(ProjectId project, DockerPath path, RequestContext context, String lack) {
-		return !this.directory.isHomeGone(project) ? toHome(project, path, context, lack) : NodeCalls.send(this.cluster,
-				this.cluster.self(), request(project, path.with("home", project.node()), context), lack);
+	EngineResponse toRemover(ProjectId project, DockerPath path, RequestContext context) {
+		return !this.directory.isHomeGone(project) ? toHome(project, path, context) : NodeCalls.send(this.cluster,
+				this.cluster.self(), request(project, path.with("home", project.node()), context));
 	}
 
 	/**
@@ -51,7 +46,7 @@ record DeployDispatch(Cluster cluster, ProjectDirectory directory, ProjectPlaces
 	EngineResponse send(ProjectId project, ComposeVerb verb, Options options, byte @Nullable [] body,
 			RequestContext context) {
 		if (verb == ComposeVerb.DOWN) {
-			return toRemover(project, verb.path(), context, NO_COMPOSE);
+			return toRemover(project, verb.path(), context);
 		}
 		NodeName runner = this.places.runnerOf(project, context.caller());
 		String turn = options.turn();
@@ -62,20 +57,13 @@ record DeployDispatch(Cluster cluster, ProjectDirectory directory, ProjectPlaces
 			.with("administrator", options.administrator())
 			.with("home", runner.equals(project.home()) ? null : project.node());
 		try {
-			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body), lackOf(verb));
+			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body));
 		}
 		finally {
 			if (turn != null) {
 				this.turns.end(turn);
 			}
 		}
-	}
-
-	private static String lackOf(ComposeVerb verb) {
-		if (verb.concernsRestart()) {
-			return "cannot restart a service";
-		}
-		return (verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE;
 	}
 
 	static EngineRequest request(ProjectId project, DockerPath path, RequestContext context) {

@@ -99,8 +99,7 @@ final class DeployedProjects implements StoredProjects {
 	}
 
 	/**
-	 * Only compose can resolve the names, so it reads the files as for a run. That also
-	 * serves the deploys of older nodes.
+	 * Only compose can resolve the names, so it reads the files as for a run.
 	 */
 	@Override
 	public List<TaskNeeds> needsOf(ProjectId project) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -14,7 +13,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.ProjectName;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.losses.LostPart;
 import com.deblox.dockermod.core.losses.LostParts;
@@ -140,7 +138,7 @@ public final class Projects implements Secrets.Deployments {
 			path = path.with("file", file);
 		}
 		try {
-			return this.dispatch.toHome(project, path, target.context(), DeployDispatch.NO_COMPOSE);
+			return this.dispatch.toHome(project, path, target.context());
 		}
 		catch (EngineException ex) {
 			StoredProject stored = this.store.find(project);
@@ -172,7 +170,7 @@ public final class Projects implements Secrets.Deployments {
 			throw ProjectDraft.tooLarge();
 		}
 		if (verb != ComposeVerb.DOWN && verb != ComposeVerb.PROGRESS) {
-			checkLostData(project, target.context().caller());
+			checkLostData(project);
 		}
 		if (verb == ComposeVerb.DEPLOY) {
 			NodeName home = this.cluster.node(project.node()).name();
@@ -182,14 +180,10 @@ public final class Projects implements Secrets.Deployments {
 				(draft.length > 0) ? draft : null, target.context());
 	}
 
-	/**
-	 * The node that deploys knows which services need the data, unless it is gone or
-	 * older.
-	 */
-	private void checkLostData(ProjectId project, Caller caller) {
+	/** The node that deploys knows which services need the data, unless it is gone. */
+	private void checkLostData(ProjectId project) {
 		findLostData(project).ifPresent((part) -> {
-			if (this.directory.isHomeGone(project)
-					|| this.cluster.node(this.places.runnerOf(project, caller).value()).lacks(Capability.LOST_DATA)) {
+			if (this.directory.isHomeGone(project)) {
 				throw new EngineException(ErrorCode.CONFLICT, null, LostParts.explain(part));
 			}
 		});
@@ -224,8 +218,7 @@ public final class Projects implements Secrets.Deployments {
 	 * @return a {@link LocalProjects.Removal}
 	 */
 	EngineResponse previewDown(ProjectTarget target) {
-		return this.dispatch.toRemover(this.targets.locate(target), ComposeVerb.PREVIEW_DOWN.path(), target.context(),
-				"has no preview of a removal");
+		return this.dispatch.toRemover(this.targets.locate(target), ComposeVerb.PREVIEW_DOWN.path(), target.context());
 	}
 
 	/**
@@ -240,7 +233,7 @@ public final class Projects implements Secrets.Deployments {
 			throw PurgePlanner.unavailable(home, project);
 		}
 		return this.dispatch.toHome(new ProjectId(project.name(), project.owner(), home.value()),
-				request.addTo(verb.path()), target.context(), "cannot purge a project");
+				request.addTo(verb.path()), target.context());
 	}
 
 	/** Deletes the stored files and the history, unless something still needs them. */

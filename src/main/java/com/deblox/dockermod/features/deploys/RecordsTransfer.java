@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * It forgets the source only after it has copied everything, so any node can repeat it,
  * also at the same time. Thread-safe.
  * <p>
- * The files go first, as on older nodes. So a history without files is always a source,
- * and no node finishes a transfer in the wrong direction.
+ * The files go first. So a history without files is always a source, and no node finishes
+ * a transfer in the wrong direction.
  */
 record RecordsTransfer(ProjectStore store, DeployHistory history) {
 

@@ -140,7 +140,7 @@ class FilesController {
 	}
 
 	private EngineResponse execute(EngineRequest request) {
-		return NodeCalls.send(this.cluster, Objects.requireNonNull(request.node()), request, "cannot show files");
+		return NodeCalls.send(this.cluster, Objects.requireNonNull(request.node()), request);
 	}
 
 	/**

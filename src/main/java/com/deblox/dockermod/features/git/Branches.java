@@ -19,7 +19,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.labels.ProjectName;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -37,8 +36,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Branches implements ProblemSource {
 
 	private static final int MOST = 100;
-
-	private static final String LACK = "cannot follow a branch";
 
 	/** An owner becomes the name of a caller, which nodes send to each other. */
 	private static final Pattern OWNER = Pattern.compile("(?!~|@$)[^/,\\p{Cntrl}]{0,255}");
@@ -90,8 +87,6 @@ public final class Branches implements ProblemSource {
 	 * @param node the home of a new project
 	 */
 	Shown connect(ProjectName name, @Nullable String node, JsonNode body, boolean isPreview, RequestContext context) {
-		// an older home would not pause it for a rollback
-		this.nodes.all().forEach((one) -> one.require(Capability.GIT, LACK));
 		GitSource source = GitSource.read(
 				ProjectId.at(name, (node != null) ? this.nodes.get(node).name() : this.nodes.self()), body,
 				context.caller());
@@ -142,8 +137,7 @@ public final class Branches implements ProblemSource {
 	private EngineResponse send(NodeName home, DockerPath path, RequestContext context) {
 		return NodeCalls.send(this.cluster, home,
 				EngineRequest.of("POST", path, context, Deadline.whileActive(Duration.ofMinutes(2)))
-					.withStreaming(StreamOptions.ANSWER),
-				LACK);
+					.withStreaming(StreamOptions.ANSWER));
 	}
 
 	Shown pause(ProjectName name, Caller caller) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -119,9 +118,6 @@ class IngressController {
 			throw BadRequests
 				.badRequest("\"" + BadRequests.shown(email) + "\" is no email address: write it as in ops@example.com");
 		}
-		if (this.store.middlewares().findAny().isPresent()) {
-			checkMiddlewaresAreKnown();
-		}
 		this.store.addHosts(hosts, email);
 		return show(List.of());
 	}
@@ -199,15 +195,8 @@ class IngressController {
 		if (flaw != null) {
 			throw BadRequests.badRequest("The middleware " + name + " is not stored, because " + flaw);
 		}
-		checkMiddlewaresAreKnown();
 		this.store.putMiddleware(name, definition.toString());
 		return show(List.of());
-	}
-
-	private void checkMiddlewaresAreKnown() {
-		this.sites.findOlderNode().ifPresent((node) -> {
-			throw NodeCalls.older(node, "knows no middlewares");
-		});
 	}
 
 	@DeleteMapping("/cluster/ingress/middlewares/{name}")

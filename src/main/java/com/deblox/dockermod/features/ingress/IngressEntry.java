@@ -74,7 +74,7 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 *
 	 * @param serving whether its proxy runs, and has the routes
 	 * @param reached the ids of the containers that its proxy serves, and that accept
-	 * connections; {@code null} from an older node
+	 * connections; {@code null} in a stored report that lacks them
 	 * @param lastPort the last {@link RoutePorts route port} that it has given out
 	 * @param trusted those with which its proxy has started, if it knows them
 	 * @param mismatches what is wrong with the protocol of a container, by its id

@@ -216,7 +216,7 @@ final class LocalReplicas {
 				&& Stream.of("(health: starting)", "(unhealthy)").noneMatch(container.statusText()::contains);
 		return asked.routes()
 			.stream()
-			.filter((route) -> findObstacle(asked.owner(), route.site()).isEmpty())
+			.filter((route) -> this.store.allows(asked.owner(), route.site().domain()))
 			.map((route) -> replicaOf(container, asked.owner(), route, claims,
 					isRunning ? endpointOf(container, networks, route.port(), taken) : null, isReady))
 			.toList();
@@ -227,7 +227,7 @@ final class LocalReplicas {
 		Replica.Options options = new Replica.Options(ProtocolProbe.HTTP, false);
 		return asked.named()
 			.stream()
-			.filter((site) -> findObstacle(asked.owner(), site).isEmpty())
+			.filter((site) -> this.store.allows(asked.owner(), site.domain()))
 			.map((site) -> replicaOf(container, asked.owner(), new DomainLabels.Route(site, 0, List.of(), options),
 					claims, null, false))
 			.toList();
@@ -254,18 +254,13 @@ final class LocalReplicas {
 	}
 
 	private void checkSites(DomainLabels asked) {
-		asked.sites().forEach((site) -> findObstacle(asked.owner(), site).ifPresent((obstacle) -> {
-			throw obstacle;
-		}));
-	}
-
-	private Optional<IngressException> findObstacle(String owner, SiteAddress site) {
-		if (!this.store.allows(owner, site.domain())) {
-			return Optional.of(new IngressException(owner + " may not use " + site.domain(),
-					"ask an administrator to run 'dockermod domains grant " + SiteAddress.quoted(site.domain()) + " "
-							+ owner + "'"));
+		for (SiteAddress site : asked.sites()) {
+			if (!this.store.allows(asked.owner(), site.domain())) {
+				throw new IngressException(asked.owner() + " may not use " + site.domain(),
+						"ask an administrator to run 'dockermod domains grant " + SiteAddress.quoted(site.domain())
+								+ " " + asked.owner() + "'");
+			}
 		}
-		return site.isWildcard() ? this.sites.findWildcardObstacle() : Optional.empty();
 	}
 
 	private void checkProtection(ContainerSummary container, DomainLabels asked) {

@@ -8,7 +8,6 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -29,8 +28,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 @ApiController
 class OrdersController {
-
-	private static final String LACK = "orders no certificates through the DNS challenge";
 
 	private final IngressStore store;
 
@@ -60,9 +57,6 @@ class OrdersController {
 		checkRights(request);
 		JsonNode body = IngressController.readFields(request, DnsOrder.FIELDS);
 		this.store.checkReplacement(DnsOrder.of(body, "").names(), this.sites.domains());
-		this.nodes.lacking(Capability.WILDCARDS).forEach((node) -> {
-			throw NodeCalls.older(node, LACK);
-		});
 		NodeName host = this.sites.serving()
 			.map((report) -> new NodeName(report.node()))
 			.findFirst()
@@ -71,7 +65,7 @@ class OrdersController {
 			return JsonNodeFactory.instance.objectNode();
 		}
 		try (EngineResponse response = NodeCalls.send(this.cluster, host,
-				IngressFilter.request(IngressFilter.ORDER, body, DnsOrders.TIME), LACK)) {
+				IngressFilter.request(IngressFilter.ORDER, body, DnsOrders.TIME))) {
 			return JsonMapper.shared().readTree(response.readBody());
 		}
 	}

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -96,10 +95,7 @@ class RequestsController {
 			.filter((host) -> this.sites.stateOf(host) != Sites.HostState.SERVING)
 			.map((host) -> "The latest requests of " + host
 					+ " are missing, because its node cannot read the proxy's log: 'dockermod ingress' tells an administrator why");
-		Stream<String> failed = responses.stream()
-			.filter(NodeResponse::isError)
-			.map((response) -> (response instanceof NodeResponse.Answered answered)
-					? NodeCalls.older(answered.node(), "logs no requests").getMessage() : response.errorMessage());
+		Stream<String> failed = responses.stream().filter(NodeResponse::isError).map(NodeResponse::errorMessage);
 		return Stream.concat(failed, unread).toList();
 	}
 

@@ -46,10 +46,7 @@ public final class SitePlans {
 			for (DomainLabels.Route route : DomainLabels.parse(labels, null)) {
 				findOwnerObstacle(service, route.site()).ifPresent(obstacles::add);
 				if (route.site().isWildcard()) {
-					this.sites.findWildcardObstacle()
-						.map(Throwable::getMessage)
-						.or(() -> findMissingCertificate(route.site().domain()))
-						.ifPresent(obstacles::add);
+					findMissingCertificate(route.site().domain()).ifPresent(obstacles::add);
 				}
 				this.sites.findObstacle(route.middlewares())
 					.ifPresent((obstacle) -> obstacles.add(String.valueOf(obstacle.getMessage())));

@@ -15,7 +15,6 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -67,18 +66,10 @@ public final class Sites {
 		return Site.allOf(allowed.stream().filter(intrudesAmong(allowed).negate()));
 	}
 
-	/** An older node does not tell whether a container asks for a password. */
+	/** A stored report may not tell whether a container asks for a password. */
 	private Predicate<Replica> hasUnreadLabel() {
 		boolean hasMiddlewares = this.store.middlewares().findAny().isPresent();
 		return (replica) -> hasMiddlewares && replica.guard() == null;
-	}
-
-	/** Finds a node whose stored report is from a version without middlewares. */
-	Optional<NodeName> findOlderNode() {
-		return reports().flatMap((report) -> report.replicas().stream())
-			.filter((replica) -> replica.guard() == null)
-			.map((replica) -> new NodeName(replica.node()))
-			.findFirst();
 	}
 
 	/** Says why a site with these middlewares gets no requests at some or all hosts. */
@@ -97,23 +88,6 @@ public final class Sites {
 			}
 		}
 		return Optional.empty();
-	}
-
-	private static IngressException older(String node) {
-		return new IngressException(node + " has an older version of DockerMod, which knows no middlewares",
-				"upgrade " + node);
-	}
-
-	/**
-	 * An older node could not read a report with a wildcard, and would keep the former
-	 * one.
-	 */
-	Optional<IngressException> findWildcardObstacle() {
-		return this.nodes.lacking(Capability.WILDCARDS)
-			.stream()
-			.findFirst()
-			.map((node) -> new IngressException(node + " has an older version of DockerMod, which knows no wildcards",
-					"upgrade " + node));
 	}
 
 	private Predicate<Replica> intrudesAmong(List<Replica> replicas) {
@@ -246,7 +220,10 @@ public final class Sites {
 							: "choose another one, or ask them to grant you exactly this name")));
 		replicas.stream()
 			.filter(hasUnreadLabel())
-			.forEach((replica) -> problems.add(withoutRequests(replica, older(replica.node()))));
+			.forEach((replica) -> problems.add(withoutRequests(replica,
+					new IngressException(
+							"the last report of " + replica.node() + " does not say whether it has a password",
+							"start the node of " + replica.node() + " with this version of DockerMod"))));
 		Set<String> domains = new HashSet<>();
 		for (Site site : all()) {
 			findObstacle(site.middlewares())

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  */
 record ResourceUse(String owner, Limit kind, String id, String name, NodeName node, @Nullable Size size) {
 
-	/** Older nodes count a reservation as one more container. */
+	/** The prefix by which all nodes tell a reservation from a container. */
 	private static final String RESERVED = "reserved-";
 
 	/** The key in the shared map. The entries of one owner are adjacent. */

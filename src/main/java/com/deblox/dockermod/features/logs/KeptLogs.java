@@ -37,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The logs that the hosts keep of removed containers. A host keeps one after
- * {@link EngineClient#removeKeepingLog}, unless its node is older than this feature.
+ * {@link EngineClient#removeKeepingLog}.
  */
 public final class KeptLogs {
 

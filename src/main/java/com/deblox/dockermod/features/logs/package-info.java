@@ -4,7 +4,7 @@
  * <p>
  * The daemons have the lines, and there is no index. A host copies a log only when a node
  * removes its container. A parameter of the removal asks for that, so each recovery that
- * repeats a removal keeps the log too, and an older node ignores it.
+ * repeats a removal keeps the log too.
  * <p>
  * A log is read to its end and then followed from there, because in one request Docker
  * does not say where the new lines begin. All logs of a client hold 2 MiB together, and

@@ -45,8 +45,6 @@ public final class Moves {
 	/** Names the operation in the message that refuses a client. */
 	public static final String USE = "move, back up or restore data";
 
-	private static final String LACK = "knows no moves and backups";
-
 	private static final Duration PLAN_TIME = Duration.ofMinutes(2);
 
 	private static final Duration LIST_TIME = Duration.ofSeconds(5);
@@ -202,7 +200,7 @@ public final class Moves {
 	}
 
 	public static EngineResponse execute(Cluster cluster, NodeName node, EngineRequest request) {
-		return NodeCalls.send(cluster, node, request, LACK);
+		return NodeCalls.send(cluster, node, request);
 	}
 
 	private static ObjectNode withErrors(ObjectNode json, List<NodeResponse> responses) {

@@ -58,8 +58,8 @@ record NameMatches(List<ProjectEntry> projects, List<ContainerEntry> namesakes, 
 
 	/**
 	 * Checks that an order has one meaning.
-	 * @return the order. It omits the owner if there is no other, because older nodes
-	 * refuse that field
+	 * @return the order. It omits the owner if there is no other, so that it also covers
+	 * the volumes that the administrators have lent to the project
 	 */
 	MoveOrder settle(MoveOrder order) {
 		Set<String> owners = owners();

@@ -13,9 +13,7 @@ import com.deblox.dockermod.features.helpers.DataHost;
 /**
  * Selects the volumes that moves have left, and that a client wants to delete.
  *
- * @param reference the name of what has moved, or {@code OWNER/NAME}. The owner is no
- * separate parameter, because an older node would ignore it and delete the volumes of all
- * owners
+ * @param reference the name of what has moved, or {@code OWNER/NAME}.
  */
 record OldVolumes(String reference) {
 
@@ -41,7 +39,7 @@ record OldVolumes(String reference) {
 		}
 	}
 
-	/** Whether a volume has the owner label, which older nodes do not write. */
+	/** Whether a volume has the owner label, which the first moves did not write. */
 	private static boolean hasOwner(VolumeDetails volume) {
 		return volume.hasLabel(Labels.MOVED_OWNER);
 	}

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the largest packet that reaches another host's name server, with padded queries.
- * That server pads its answer to the same size, so both directions count. Older nodes
- * answer, too, but briefly. A ping would need the capability {@code CAP_NET_RAW}.
+ * That server pads its answer to the same size, so both directions count. A ping would
+ * need the capability {@code CAP_NET_RAW}.
  */
 public final class Echo {
 

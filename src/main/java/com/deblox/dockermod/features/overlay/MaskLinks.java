@@ -20,11 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
  * the daemon looks up the link's target instead. So a link to a container that does not
  * exist hides the name in that network. It also hides {@code NAME.NETWORK}, which a
  * second link restores. Clients see neither link.
- * <p>
- * In an overlay, the second link has another purpose: after a downgrade, an older node
- * would follow the mask and find nothing. So the link repeats the name in upper case. The
- * older node ignores the case and takes the last link, while the daemon compares exactly
- * and sees only the mask.
  */
 final class MaskLinks {
 
@@ -60,9 +55,6 @@ final class MaskLinks {
 			if (!isOverlay) {
 				endpoint.withArrayProperty(LINKS).add(qualified(name, network));
 			}
-			else if (!name.equals(name.toUpperCase(Locale.ROOT))) {
-				endpoint.withArrayProperty(LINKS).add(forOlderNode(name));
-			}
 		}
 	}
 
@@ -70,7 +62,8 @@ final class MaskLinks {
 		return name + ":" + name + "." + network;
 	}
 
-	private static String forOlderNode(String name) {
+	/** Existing containers of overlays can have this link beside a mask. */
+	private static String upperCase(String name) {
 		return name + ":" + name.toUpperCase(Locale.ROOT);
 	}
 
@@ -91,7 +84,7 @@ final class MaskLinks {
 		links.stream()
 			.filter(MaskLinks::isMask)
 			.map((mask) -> mask.substring(MASK.length()))
-			.forEach((name) -> added.addAll(List.of(MASK + name, qualified(name, network), forOlderNode(name))));
+			.forEach((name) -> added.addAll(List.of(MASK + name, qualified(name, network), upperCase(name))));
 		if (!added.isEmpty() && endpoint instanceof ObjectNode object) {
 			object.putNull(LINKS);
 			links.stream()

@@ -175,8 +175,7 @@ public final class OverlayFilter implements EngineFilter {
 
 	/**
 	 * Returns the reason why this host cannot have an overlay, or {@code null}. Checks
-	 * the addresses again, because an older node passes on any label, even one that a
-	 * user wrote.
+	 * the addresses again, because this host must not trust a label.
 	 */
 	private @Nullable String refuse(Overlay overlay, String name, EngineRequest request) {
 		if (!request.caller().isAdmin()
@@ -184,7 +183,7 @@ public final class OverlayFilter implements EngineFilter {
 			return "its subnet is not in dockermod.overlay.subnets: give this setting the same value on all nodes";
 		}
 		if (this.attachments.directory().copies(name, overlay.id()).containsValue(overlay)) {
-			return "another host has the addresses " + overlay.addresses() + ": try again through an upgraded node";
+			return "another host has the addresses " + overlay.addresses() + ": try again";
 		}
 		return this.check.describe(Set.of(overlay.id()), request).refuse(overlay);
 	}

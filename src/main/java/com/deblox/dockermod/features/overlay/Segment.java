@@ -35,11 +35,11 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 	 * @param links the names that only this container uses for others, each with the name
 	 * of the other container
 	 * @param state {@code starting} or {@code unhealthy}, or {@code null} if the
-	 * container is ready. Older nodes send none
+	 * container is ready
 	 * @param lasting {@code true} if it keeps its IPv4 address through restarts, or else
-	 * {@code null}. Older nodes send none
+	 * {@code null}
 	 * @param stoppedNames the names that a stopped container will have again, or
-	 * {@code null}. Older nodes send none
+	 * {@code null}
 	 */
 	record Endpoint(String address, String address6, List<String> names, Map<String, String> links,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String state,

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
@@ -70,15 +69,13 @@ final class ExpiringTokens implements ProblemSource {
 	@Override
 	public List<Problem> problems() {
 		Instant limit = this.clock.instant().plus(WARNING);
-		List<Problem> found = this.tokens.all()
+		return this.tokens.all()
 			.stream()
 			.filter((record) -> !record.revoked() && record.token().expires().isBefore(limit))
 			.map(TokenRecord::token)
 			.filter((token) -> Objects.requireNonNullElse(this.uses.get(token.id()), 0L) > today() - IN_USE.toDays())
 			.flatMap((token) -> this.nodes.allKnown().stream().limit(1).map((first) -> describe(token, first.name())))
 			.toList();
-		// an older node would tell the webhook that such a problem has ended
-		return (found.isEmpty() || this.nodes.lacking(Capability.GIT).isEmpty()) ? found : List.of();
 	}
 
 	/** It belongs to no host, but all nodes must name the same one. */

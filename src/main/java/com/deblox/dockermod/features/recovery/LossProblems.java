@@ -112,7 +112,7 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 		}
 		if (part.state() != LostPart.State.RETURNED && this.parts.competes(part)) {
 			return Stream.of(describe(Problem.Kind.DATA_SET_ASIDE, part, host,
-					host + " has yet to retire what was replaced. If this lasts, upgrade that node, or read its log"));
+					host + " has yet to retire what was replaced. If this lasts, read that node's log"));
 		}
 		List<String> used = part.data()
 			.stream()

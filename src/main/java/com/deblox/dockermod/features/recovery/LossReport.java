@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -21,6 +20,7 @@ import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.features.failover.HostProbes;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,8 +63,7 @@ public final class LossReport {
 			.map((part) -> describe(part, "lost"));
 		return new Losses(
 				Stream.concat(ofLost, recorded.stream().map((part) -> describe(part, stateOf(part)))).toList(),
-				name != null && lost.stream().anyMatch((node) -> this.probes.answers(node.name())),
-				nodes.lacking(Capability.LOST_DATA).stream().map(NodeName::value).toList());
+				name != null && lost.stream().anyMatch((node) -> this.probes.answers(node.name())));
 	}
 
 	/**
@@ -156,7 +155,14 @@ public final class LossReport {
 	}
 
 	/** Clients read the names of these records, which {@code openapi.json} explains. */
-	record Losses(List<Part> parts, boolean answers, List<String> olderNodes) {
+	record Losses(List<Part> parts, boolean answers) {
+
+		/** The released API requires this field. */
+		@JsonProperty
+		List<String> olderNodes() {
+			return List.of();
+		}
+
 	}
 
 	/** What one host had of one project. */

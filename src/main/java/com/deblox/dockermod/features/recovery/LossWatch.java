@@ -109,8 +109,8 @@ final class LossWatch implements AutoCloseable {
 	}
 
 	/**
-	 * Covers an older node's {@code unregister}, and a new installation under the old
-	 * name and address.
+	 * Covers a node that was forgotten without a record, and a new installation under the
+	 * old name and address.
 	 */
 	private void recordIfGone(NodeName name, List<LostPart> had) {
 		Node now = this.nodes.find(name);

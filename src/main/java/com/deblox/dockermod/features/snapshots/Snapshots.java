@@ -46,9 +46,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Snapshots {
 
-	/** What an older node cannot do. */
-	private static final String LACK = "takes only a few small text files";
-
 	/** The most ids in one request. */
 	public static final int MOST_IDS = 2000;
 
@@ -268,8 +265,7 @@ public final class Snapshots {
 				EngineRequest
 					.of("POST", DockerPath.of("host", "snapshots", verb).with("owner", owner), RequestContext.ofNode(),
 							deadline)
-					.withStreaming(StreamOptions.of(body)),
-				LACK);
+					.withStreaming(StreamOptions.of(body)));
 	}
 
 }

@@ -175,7 +175,7 @@ public final class ContainerUpdater {
 		return (response.isError() && hasFullDisk(response)) ? nameFullDisk(response, old.node(), context) : response;
 	}
 
-	/** A pull and an older node name no cause. */
+	/** A pull names no cause. */
 	private static boolean hasFullDisk(NodeResponse error) {
 		Optional<ErrorCause> cause = (error instanceof NodeResponse.Answered answer)
 				? ErrorCause.of(answer.toResponse()) : Optional.empty();

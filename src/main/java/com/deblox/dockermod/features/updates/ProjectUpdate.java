@@ -18,12 +18,10 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -237,26 +235,11 @@ final class ProjectUpdate {
 	 */
 	private NodeResponse sendChange(ContainerDetails container, ObjectNode change) {
 		ObjectNode together = withFollowers(container, change).deepCopy();
-		if (this.order.targets().cluster().node(target(container).node().value()).lacks(Capability.UPDATE_HOOKS)) {
-			runPreStopForOlderNode(container);
-		}
-		else {
-			Stream.concat(Stream.of(container), this.project.usersOf(container).stream())
-				.filter((one) -> findToRestart(one) != null)
-				.forEach((one) -> together.withArrayProperty(SpecChange.RESTARTING).add(one.name()));
-		}
+		Stream.concat(Stream.of(container), this.project.usersOf(container).stream())
+			.filter((one) -> findToRestart(one) != null)
+			.forEach((one) -> together.withArrayProperty(SpecChange.RESTARTING).add(one.name()));
 		return this.order.updater()
 			.replace(target(container), together, this.order.login(), this.changing != null, this.order.context());
-	}
-
-	private void runPreStopForOlderNode(ContainerDetails container) {
-		ContainerDetails now = findToRestart(container);
-		if (now != null && now.status().equals("running")) {
-			List<JsonNode> preStop = this.order.lifecycle().hooks().find(now).preStop();
-			if (!preStop.isEmpty() && isChanging(container)) {
-				Lifecycle.run("In " + now.name() + ", the hook", preStop, now.id(), client(container));
-			}
-		}
 	}
 
 	/**

@@ -54,7 +54,7 @@ class ApiConfiguration {
 					Evacuation.Lines lines = MovesController.lines(request, response);
 					if (detach) {
 						lines = lines.detached();
-						// an older node ignores the parameter
+						// the command of the release waits for this line
 						lines.write(JsonNodeFactory.instance.objectNode().put("detached", true));
 					}
 					evacuation.run(node, ObservedRequests.context(request), lines);

@@ -202,7 +202,7 @@ public final class ClusterCheck {
 	/**
 	 * The result of an examination.
 	 *
-	 * @param hints apart from the findings, which scripts and older commands count
+	 * @param hints apart from the findings, which scripts count
 	 */
 	public record Result(List<Examined> nodes, List<ObjectNode> findings, List<ObjectNode> hints) {
 	}

@@ -93,10 +93,9 @@ final class Diagnosis {
 
 	private void identity(NodeReport node) {
 		if (!node.conflict().isEmpty()) {
-			// the message ends with its fix: after a colon, or after a full stop in older
-			// versions
+			// the message ends with its fix, after a colon
 			String[] parts = node.conflict()
-				.split("(?<=" + MatchedPhrases.WAS_FIRST + "|" + MatchedPhrases.IS_LOST + ")[:.] ", 2);
+				.split("(?<=" + MatchedPhrases.WAS_FIRST + "|" + MatchedPhrases.IS_LOST + "): ", 2);
 			error("identity", node.node(), "At " + node.member() + ": " + parts[0],
 					"It answers nothing, and its containers are not in lists.",
 					"at " + hostOf(node) + ": " + parts[parts.length - 1]);

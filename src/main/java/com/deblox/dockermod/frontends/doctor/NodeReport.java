@@ -58,11 +58,10 @@ record NodeReport(String node, String member, String version, String engineId, S
 					CompactFields.text(reader, "conflict"), Instant.ofEpochMilli(reader.readInt64("clock")),
 					Duration.ofMillis(reader.readInt64("busy")), CompactFields.map(reader, "templates"),
 					CompactFields.list(reader, "unreadable"), CompactFields.map(reader, "unreachable"),
-					reader.readBoolean("sharesRoot"), CompactFields.mapIfThere(reader, "openTo"),
-					CompactFields.isThere(reader, "overlays") ? CompactFields.list(reader, "overlays") : List.of(),
-					CompactFields.mapIfThere(reader, "signIn"), CompactFields.textIfThere(reader, "tls"),
-					FirewallKind.named(CompactFields.textIfThere(reader, "firewall")),
-					CompactFields.textIfThere(reader, "compose"));
+					reader.readBoolean("sharesRoot"), CompactFields.map(reader, "openTo"),
+					CompactFields.list(reader, "overlays"), CompactFields.map(reader, "signIn"),
+					CompactFields.text(reader, "tls"), FirewallKind.named(CompactFields.text(reader, "firewall")),
+					CompactFields.text(reader, "compose"));
 		}
 
 		@Override

@@ -33,7 +33,7 @@ record NoticesCheck(HostNotices notices) implements Check {
 					"No other host reaches this node, and it reaches none.", notice.fix()));
 			case APART -> Stream.of(Finding.error("cluster", notice.node().value(), notice.what(),
 					"The larger part counts this node as lost, and cannot control its containers.", notice.fix()));
-			// these are already in the node's own report, which older versions read, too
+			// these are already in the node's own report
 			case NOT_SERVING, NAME_SERVER_DOWN, OTHER -> Stream.empty();
 		};
 	}

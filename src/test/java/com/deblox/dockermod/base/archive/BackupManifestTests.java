@@ -1,10 +1,7 @@
 package com.deblox.dockermod.base.archive;
 
-import java.time.Instant;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,33 +21,10 @@ class BackupManifestTests {
 		assertThat(manifest.forFormerData().json().path("mounts")).hasToString("[{\"later\":5,\"reason\":\"gone\"}]");
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-			false | []                      | 1
-			true  | []                      | 2
-			true  | [{}]                    | 3
-			false | [{'copied': ['data']}]  | 4
-			true  | [{'settings': '/data'}] | 4
-			""")
-	void formatIsTheLowestThatNoOlderNodeMisreads(boolean hasSnapshots, String dumps, int format) {
-		BackupManifest manifest = BackupManifest.ofPart("project", "shop", "a", Instant.EPOCH);
-		manifest.addPart(read("{'dumps': " + dumps + "}"));
-		BackupManifest common = BackupManifest.empty();
-		if (hasSnapshots) {
-			common.markSnapshots();
-		}
-		manifest.finish(common);
-		manifest.checkFormat();
-		assertThat(manifest.json().path("format").asInt()).isEqualTo(format);
-	}
-
 	@Test
-	void schedulesKeepOlderNodesFromAnArchiveWithSnapshotsAndDumps() {
+	void finishWhenThePartHasALowerFormatWritesTheLatest() {
 		BackupManifest manifest = read("{'format': 1, 'volumes': [], 'dumps': [{}]}");
-		BackupManifest common = BackupManifest.empty();
-		common.markSchedules();
-		common.markSnapshots();
-		manifest.finish(common);
+		manifest.finish(BackupManifest.empty());
 		manifest.checkFormat();
 		assertThat(manifest.json().path("format").asInt()).isEqualTo(5);
 	}

@@ -31,7 +31,7 @@ class CallerTests {
 	}
 
 	@Test
-	void olderNodeTakesAReaderForAUserWhoOwnsNothing() {
+	void readerIsSentAsAUserWhoOwnsNothing() {
 		assertThat(Caller.reader("carol", new Caller.Share("carol", "web")).toText()).startsWith("user/~carol//");
 	}
 

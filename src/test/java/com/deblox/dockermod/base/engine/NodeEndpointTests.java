@@ -33,7 +33,7 @@ class NodeEndpointTests {
 	@Test
 	void sendWhenTheNodeLacksTheVerbAsksForAnUpgrade() {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send("invented"))
-			.withMessage("node1 has an older version of DockerMod, which knows no numbers: upgrade node1 first")
+			.withMessage("node1 has an older version of DockerMod, which cannot do this: upgrade node1 first")
 			.matches((ex) -> ex.errorCode() == ErrorCode.NOT_SUPPORTED);
 	}
 
@@ -45,8 +45,7 @@ class NodeEndpointTests {
 
 	private EngineResponse send(String verb) {
 		return NodeCalls.send(this.endpoint::answer, NODE, EngineRequest.of("POST",
-				DockerPath.of("host", "numbers", verb), RequestContext.ofNode(), Deadline.in(Duration.ofMinutes(1))),
-				"knows no numbers");
+				DockerPath.of("host", "numbers", verb), RequestContext.ofNode(), Deadline.in(Duration.ofMinutes(1))));
 	}
 
 }

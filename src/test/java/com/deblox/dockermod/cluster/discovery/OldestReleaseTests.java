@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cluster.discovery;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ import com.deblox.dockermod.base.settings.TemporaryStartException;
 import com.deblox.dockermod.cluster.hazelcast.LocalMember;
 import com.deblox.dockermod.cluster.hazelcast.TestFaults;
 import com.deblox.dockermod.cluster.membership.TestMembers;
+import com.deblox.dockermod.released.Released;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
@@ -26,9 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.NullSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -46,7 +47,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class OldestReleaseTests {
 
-	private static final String REFUSAL = "old at \\[127\\.0\\.0\\.1]:\\d+ runs a release of DockerMod before 59082e28, "
+	private static final String REFUSAL = "old at \\[127\\.0\\.0\\.1]:\\d+ runs a release of DockerMod before 4cfd6c70, "
 			+ "which is too old for %s: upgrade it.* upgrade all nodes at once.* The containers keep running.*";
 
 	private static final String NOT_LET_IN = "This node was not let into the cluster: ";
@@ -60,13 +61,23 @@ class OldestReleaseTests {
 
 	@ParameterizedTest
 	@NullSource
-	@ValueSource(strings = "SHARDS,FAILOVER")
+	@MethodSource("oldCapabilities")
 	void oldNodeThatJoinsIsRefused(@Nullable String capabilities) {
 		HazelcastInstance current = current("new", null);
 		assertThatExceptionOfType(TemporaryStartException.class)
 			.isThrownBy(() -> TestMembers.start("old", current, publishing(capabilities)))
 			.withMessageMatching(NOT_LET_IN + REFUSAL.formatted("new"));
 		assertThat(current.getCluster().getMembers()).hasSize(1);
+	}
+
+	@Test
+	void oldestReleaseIsTheLatestOne() throws IOException {
+		assertThat(OldestRelease.NAME).isEqualTo(Released.latest());
+	}
+
+	/** The last build before the release lacks only two of them. */
+	static List<String> oldCapabilities() {
+		return List.of("SHARDS,FAILOVER", String.join(",", OldestRelease.CAPABILITIES).replace(",WILDCARDS,GIT", ""));
 	}
 
 	@Test

@@ -1,14 +1,11 @@
 package com.deblox.dockermod.cluster.membership;
 
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.cluster.discovery.HazelcastSettings;
 import com.deblox.dockermod.cluster.discovery.OldestRelease;
 import com.hazelcast.config.MemberAttributeConfig;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link Capability}.
@@ -25,25 +22,18 @@ class CapabilityTests {
 						+ "RESTORE_STARTS,RESTORE_SUBFOLDERS,INGRESS,SNAPSHOTS,SECRETS,HOLDS,MIDDLEWARES,RESTORE_COPIES,"
 						+ "BACKUP_LABELS,TRUSTED_PROXIES,SITE_OPTIONS,FULL_HOMES,RESTORE_DEPLOYS,BACKUP_TRIES,"
 						+ "TASKS,SCHEDULES,LIVE_BACKUPS,IMAGE_SPELLINGS,FAILOVER_LABEL,RESTORE_SKIPS,KEPT_LOGS,"
-						+ "LOST_DATA,UPDATE_HOOKS,WILDCARDS");
+						+ "LOST_DATA,UPDATE_HOOKS,WILDCARDS,GIT");
 	}
 
 	@Test
-	void requireRefusesWhatAMemberHasNotPublishedUntilItIsLost() {
-		try (TestNode own = TestNode.start("own", null)) {
-			try (TestNode _ = TestNode.start("other", own,
-					(config) -> config.getMemberAttributeConfig()
-						.setAttribute(HazelcastSettings.CAPABILITIES,
-								String.join(",", OldestRelease.CAPABILITIES) + ",LOST_DATA,OF_A_NEWER_NODE"))) {
-				assertThat(own.nodes.get("own").capabilities()).containsExactlyInAnyOrder(Capability.values());
-				Node other = own.nodes.get("other");
-				assertThat(other.capabilities()).containsExactly(Capability.LOST_DATA);
-				assertThatExceptionOfType(EngineException.class)
-					.isThrownBy(() -> other.require(Capability.UPDATE_HOOKS, "runs no hooks"))
-					.withMessage("other has an older version of DockerMod, which runs no hooks: upgrade other first");
-			}
-			await().until(() -> own.sees("other", NodeState.LOST));
-			assertThat(own.nodes.get("other").lacks(Capability.UPDATE_HOOKS)).isFalse();
+	void nodeIgnoresTheCapabilitiesOfANewerOne() {
+		try (TestNode own = TestNode.start("own", null);
+				TestNode _ = TestNode.start("other", own,
+						(config) -> config.getMemberAttributeConfig()
+							.setAttribute(HazelcastSettings.CAPABILITIES,
+									String.join(",", OldestRelease.CAPABILITIES) + ",OF_A_NEWER_NODE"))) {
+			assertThat(own.nodes.get("own").capabilities()).containsExactlyInAnyOrder(Capability.values());
+			assertThat(own.nodes.get("other").capabilities()).isEmpty();
 		}
 	}
 

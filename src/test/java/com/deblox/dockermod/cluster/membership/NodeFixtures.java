@@ -1,7 +1,6 @@
 package com.deblox.dockermod.cluster.membership;
 
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.Map;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
@@ -21,12 +20,6 @@ public final class NodeFixtures {
 			String address, Map<String, String> labels, @Nullable DaemonInfo engine) {
 		return new Node(name, state, since, registered, draining, address, labels, engine, "", TrackingStatus.NONE,
 				false, "", null, Capability.ALL);
-	}
-
-	/** Creates a node that is up, and lacks one capability. */
-	public static Node lacking(String name, Capability capability) {
-		return new Node(new NodeName(name), NodeState.UP, Instant.EPOCH, true, false, "", Map.of(), null, "",
-				TrackingStatus.NONE, false, "", null, EnumSet.complementOf(EnumSet.of(capability)));
 	}
 
 }

@@ -20,10 +20,6 @@ import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.networks.ChosenAddresses;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.serialization.SerializationService;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -32,9 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.boot.health.contributor.Status;
+import tools.jackson.databind.json.JsonMapper;
 
 import static com.deblox.dockermod.core.index.IndexFixtures.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -330,28 +325,6 @@ class ContainerTrackerTests {
 		ContainerEntry came = TestMembers.copy(node.hazelcast, all);
 		assertThat(came.id()).isEmpty();
 		assertThat(came.sharing("id", null)).isEqualTo(all);
-	}
-
-	@Test
-	void entryOfAnOlderNodeHasNoFiles() {
-		GenericRecord older = GenericRecordBuilder.compact("dockermod.container")
-			.setString("node", "node1")
-			.setArrayOfString("names", new String[] { "web" })
-			.setString("image", "alpine")
-			.setString("state", "running")
-			.setArrayOfString("labels", new String[] { "dockermod.owner", "ann", "com.docker.compose.project", "shop" })
-			.setInt64("created", 1)
-			.setString("health", null)
-			.setNullableInt32("exitCode", null)
-			.setInt64("since", 2)
-			.setBoolean("ownerVerified", true)
-			.setArrayOfString("networks", new String[] { "shop" })
-			.build();
-		SerializationService service = ((HazelcastInstanceProxy) node.hazelcast).getSerializationService();
-		ContainerEntry entry = service.toObject(service.toData(older));
-		assertThat(entry)
-			.isEqualTo(new ContainerEntry("", new NodeName("node1"), List.of("web"), "alpine", "running", null, null, 2,
-					Map.of("dockermod.owner", "ann", "com.docker.compose.project", "shop"), 1, List.of("shop"), null));
 	}
 
 }

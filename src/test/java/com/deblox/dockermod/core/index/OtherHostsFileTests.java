@@ -98,7 +98,6 @@ class OtherHostsFileTests {
 			assertThat(atFailure).startsWith(first);
 			assertThat(Files.size(path)).isLessThan(size + 10_000);
 		}
-		assertThat(Files.readAllLines(path)).hasSize(1);
 		Files.write(path, atFailure);
 		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
 			assertThat(a.nodes.get("a").draining()).isFalse();

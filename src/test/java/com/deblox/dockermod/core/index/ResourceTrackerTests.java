@@ -7,10 +7,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.serialization.SerializationService;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,21 +105,6 @@ class ResourceTrackerTests {
 				Objects.requireNonNull(this.map.get("volume/media/node1")));
 		assertThat(volume.storage().kind()).isEqualTo(VolumeStorage.Kind.NETWORK);
 		assertThat(this.index.storage("media", Set.of(SELF))).isEqualTo(volume.storage());
-	}
-
-	@Test
-	void entryOfAnOlderNodeHasNeitherStorageNorNetwork() {
-		GenericRecord older = GenericRecordBuilder.compact("dockermod.resource")
-			.setString("kind", "volume")
-			.setString("name", "data")
-			.setString("node", "node2")
-			.setString("project", "shop")
-			.setString("owner", "ann")
-			.build();
-		SerializationService service = ((HazelcastInstanceProxy) node.hazelcast).getSerializationService();
-		ResourceEntry entry = service.toObject(service.toData(older));
-		assertThat(entry).isEqualTo(new ResourceEntry(ResourceEntry.Kind.VOLUME, "data", new NodeName("node2"), "shop",
-				"ann", VolumeStorage.HOST, null));
 	}
 
 	@Test

@@ -337,7 +337,7 @@ class BackupJournalsTests {
 
 		byte[] backUp(BackupPlan plan) {
 			try (InputStream archive = this.beans.get(BackupSequence.class)
-				.begin(plan, BackupMode.STOP, null, true, RequestContext.ofNode())) {
+				.begin(plan, BackupMode.STOP, null, RequestContext.ofNode())) {
 				assertHeld("backup");
 				return archive.readAllBytes();
 			}

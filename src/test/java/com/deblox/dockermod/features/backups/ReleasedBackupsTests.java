@@ -69,7 +69,8 @@ class ReleasedBackupsTests {
 					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of(), List.of())
 				.manifest(new NodeName("node1"))
 				.json();
-			manifest.remove("time");
+			// the release reads each format up to the one that is written today
+			manifest.put("format", 5).remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());
 			Files.createDirectories(folder.resolve(bound.tree()));
 			assertThat(run(folder, "copy backup \"$@\" | tar -t", today.toString(), "", HostVolumes.tree("shop_data"),

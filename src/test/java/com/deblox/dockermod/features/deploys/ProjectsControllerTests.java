@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.List;
+
 import com.deblox.dockermod.frontends.api.ServedApi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,11 +42,9 @@ class ProjectsControllerTests extends ServedApi {
 	@Test
 	void checkWhenHomeIsOlderNamesIt() {
 		this.node.engine.answers(404, "{\"message\": \"page not found\"}");
-		assertThat(post("/cluster/projects/shop/check", "{}").body()).contains("upgrade node1 first");
-		assertThat(post("/cluster/projects/shop/down/preview").body()).contains("has no preview of a removal");
-		assertThat(post("/cluster/projects/shop/purge").body()).contains("cannot purge a project",
-				"upgrade node1 first");
-		assertThat(post("/cluster/projects/shop/deploy/preview", "{}").body()).contains("cannot deploy a project");
+		for (String verb : List.of("check", "down/preview", "purge", "deploy/preview")) {
+			assertThat(post("/cluster/projects/shop/" + verb, "{}").body()).as(verb).contains("upgrade node1 first");
+		}
 	}
 
 	@Test

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import org.jspecify.annotations.Nullable;
@@ -138,13 +137,12 @@ class SitesTests extends AbstractSitesTests {
 	}
 
 	@Test
-	void replicaOfAnOlderNodeGetsNoRequestsOnceThereAreMiddlewares() {
+	void replicaOfAStoredReportWithoutGuardsGetsNoRequestsOnceThereAreMiddlewares() {
 		publish(guarded(null));
 		assertThat(this.sites.all().getFirst().replicas()).allMatch(Replica::canServe);
-		assertThat(this.sites.findOlderNode()).contains(new NodeName("node1"));
 		this.store.putMiddleware("small", SMALL);
 		assertThat(this.sites.all().getFirst().replicas()).noneMatch(Replica::canServe);
-		assertThat(problems()).contains("node1 has an older version");
+		assertThat(problems()).contains("the last report of node1 does not say whether it has a password");
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
+import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -28,9 +29,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * The sites of a release stay online during an upgrade, and its archives restore
- * afterwards. Each host has the only replica of one site, so no other replica hides a
- * route that fails between two versions.
+ * The sites of the latest release stay online during an upgrade, and those of an earlier
+ * build keep their certificates and passwords. Each host has the only replica of one
+ * site, so no other replica hides a route that fails between two versions.
  */
 @Tag("release-upgrade")
 class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
@@ -78,20 +79,26 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 	}
 
 	@Test
-	void sitesStayOnlineWithTheirCertificatesAndOldArchivesRestore() throws IOException, InterruptedException {
-		assumeTrue(Files.exists(Visitor.TRAEFIK), "Traefik needs micromamba");
+	void sitesOfAnEarlierBuildKeepTheirCertificatesAndItsArchivesRestore() throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
-		Path old = build("55c2a311");
-		Path next = build("59082e28");
-		install(old);
-		startSites(old);
+		Path old = startSites("55c2a311");
 		String archive = deployAndBackUp(old);
-		awaitSites();
-		List<BigInteger> serials = serials();
-		long orders = orders();
+		withSameCertificates(() -> {
+			List<String> outdated = INGRESS_HOSTS.stream().map(SitesUpgradeLabTests::proxyOf).toList();
+			upgradeAll();
+			INGRESS_HOSTS.forEach((host) -> await(120).untilAsserted(
+					() -> assertThat(proxyOf(host)).as("the proxy of " + host.name()).isNotEmpty().isNotIn(outdated)));
+			INGRESS_HOSTS.forEach((host) -> lab.nodes().forEach((home) -> awaitRoutePort(host, home)));
+			awaitSites();
+		});
+		this.softly.check(() -> restoreInEachWay(archive));
+		this.softly.assertAll();
+	}
 
+	@Test
+	void sitesOfTheReleaseStayOnlineWithTheirCertificates() throws IOException, InterruptedException {
+		startSites(Released.latest());
 		Runnable upgrade = () -> {
-			upgradeNodeByNode(next);
 			for (LabNode node : lab.nodes()) {
 				upgrade(node);
 				awaitSites();
@@ -100,15 +107,24 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 		for (LabNode home : lab.nodes()) {
 			upgrade = withVisitors(home, upgrade);
 		}
-		upgrade.run();
-
-		this.softly.assertThat(serials()).as("the certificates").isEqualTo(serials);
-		this.softly.assertThat(orders()).as("the orders at the CA").isEqualTo(orders);
-		this.softly.check(() -> restoreInEachWay(archive));
+		withSameCertificates(upgrade);
 		this.softly.assertAll();
 	}
 
-	private void startSites(Path old) throws IOException {
+	private void withSameCertificates(Runnable upgrade) throws IOException {
+		awaitSites();
+		List<BigInteger> serials = serials();
+		long orders = orders();
+		upgrade.run();
+		this.softly.assertThat(serials()).as("the certificates").isEqualTo(serials);
+		this.softly.assertThat(orders()).as("the orders at the CA").isEqualTo(orders);
+	}
+
+	/** Installs the build of a commit, and returns it. */
+	private Path startSites(String commit) throws IOException, InterruptedException {
+		assumeTrue(Files.exists(Visitor.TRAEFIK), "Traefik needs micromamba");
+		Path old = build(commit);
+		install(old);
 		lab.run("ingress");
 		command(old, "ingress", "add", "node1", "node2");
 		command(old, "ingress", "add-middleware", "staff",
@@ -117,23 +133,7 @@ class SitesUpgradeLabTests extends AbstractUpgradeLabTests {
 		String options = "--network sites --expose 80";
 		lab.nodes().forEach((home) -> serve("on-" + home.name(), home.name(), domainOf(home), options));
 		serve("private", "node1", domainOf(node1) + "/api", options + " -l dockermod.middlewares=staff");
-	}
-
-	/** As in the manual, the next node does not wait for the proxy of the last one. */
-	private void upgradeNodeByNode(Path release) {
-		List<String> outdated = INGRESS_HOSTS.stream().map(SitesUpgradeLabTests::proxyOf).toList();
-		upgrade(node1, release);
-		awaitRoutePort(node2, node1);
-		awaitSitesAt(node2);
-
-		upgrade(node2, release);
-		INGRESS_HOSTS.forEach((host) -> await(120).untilAsserted(
-				() -> assertThat(proxyOf(host)).as("the proxy of " + host.name()).isNotEmpty().isNotIn(outdated)));
-		awaitSites();
-
-		upgrade(node3, release);
-		INGRESS_HOSTS.forEach((host) -> lab.nodes().forEach((home) -> awaitRoutePort(host, home)));
-		awaitSites();
+		return old;
 	}
 
 	/** A visitor tries the second ingress host if the first one fails. */

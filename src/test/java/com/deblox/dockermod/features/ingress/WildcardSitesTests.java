@@ -3,11 +3,6 @@ package com.deblox.dockermod.features.ingress;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.Slow;
-import com.deblox.dockermod.cluster.discovery.HazelcastSettings;
-import com.deblox.dockermod.cluster.discovery.OldestRelease;
-import com.deblox.dockermod.cluster.membership.TestNode;
-import com.deblox.dockermod.core.index.IndexFixtures;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,19 +60,6 @@ class WildcardSitesTests extends AbstractSitesTests {
 		assertThat(problems() + obstacles("", "saas", WILDCARD)).isEmpty();
 		assertThat(ordersAfter(Duration.ofDays(100))).isZero();
 		assertThat(obstacles("", "saas", WILDCARD)).contains(command);
-	}
-
-	@Test
-	@Slow
-	void wildcardIsRefusedBesideAnOlderNode() {
-		try (TestNode own = TestNode.start("own", null);
-				TestNode _ = TestNode.start("old", own, (config) -> config.getMemberAttributeConfig()
-					.setAttribute(HazelcastSettings.CAPABILITIES, String.join(",", OldestRelease.CAPABILITIES)))) {
-			this.sites = new Sites(this.store, own.nodes, IndexFixtures.index(IndexFixtures.containers("own")),
-					this.clock);
-			assertThat(obstacles("", "apps", "*.apps.internal")).contains("knows no wildcards: upgrade old");
-			assertThat(obstacles("", "apps", "a.apps.internal")).isEmpty();
-		}
 	}
 
 	private String obstacles(String owner, String project, String domain) {

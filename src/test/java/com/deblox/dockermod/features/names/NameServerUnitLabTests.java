@@ -90,26 +90,6 @@ class NameServerUnitLabTests {
 		await(60).untilAsserted(() -> assertThat(run(UNITS)).isEqualTo("inactive inactive"));
 	}
 
-	@Test
-	void siteOutlivesADowngradeToTheLastReleaseWithoutANameServerAndTheUpgrade() {
-		String release = Lab.execute(List.of("script/build-commit", "--package", "4fc1cf94")).strip();
-		startSite();
-		Lab.execute(List.of("bash", "-c", "cp $0/*.deb $1/old.deb && cp target/dockermod_*.deb $1/new.deb", release,
-				this.lab.folder().resolve("debian1/root/root").toString()));
-		run("dpkg --install old.deb");
-		awaitSite();
-		assertThat(run("pgrep -cf '[N]ameServerMain' || true")).isEqualTo("0");
-		run("cd shop && dockermod deploy --force-recreate");
-		assertThat(run("docker inspect shop-app-1 shop-db-1")).doesNotContain("dockermod.address");
-		String containers = run("docker ps -q");
-
-		run("dpkg --install new.deb");
-		await(60).untilAsserted(() -> assertThat(run(UNITS)).isEqualTo("active active"));
-		run("systemctl stop dockermod");
-		awaitSite();
-		assertThat(run("docker ps -q")).isEqualTo(containers);
-	}
-
 	private void startSite() {
 		this.lab.run("servers", "1");
 		this.lab.run("laptop", "script/dockermod", "cluster", "install", "root@host-a");

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.List;
 
 import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -31,12 +31,10 @@ class NightlyUpgradeLabTests extends AbstractUpgradeLabTests {
 		lab.engines().forEach((engine) -> engine.delete("/images/shop-web?force=1"));
 	}
 
-	@ParameterizedTest
-	@MethodSource("releasesThatJoin")
-	void clusterComesBackFromTheNightsBeforeAndAfterTheUpgrade(String release)
-			throws IOException, InterruptedException {
+	@Test
+	void clusterComesBackFromTheNightsBeforeAndAfterTheUpgrade() throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
-		Path old = build(release);
+		Path old = build(Released.latest());
 		install(old);
 		lab.run("ingress");
 		String oldCommand = "dockermod() { " + System.getProperty("java.home")

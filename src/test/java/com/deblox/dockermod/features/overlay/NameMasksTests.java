@@ -159,9 +159,8 @@ class NameMasksTests {
 		this.app.putObject("Config").put("Hostname", "web");
 		start();
 		assertThat(endpoint("blog").path("Links")).map(JsonNode::asString)
-			.containsExactly("dockermod-mask.invalid:web", "web:WEB");
-		assertThat(Segment.Endpoint.of(this.app, endpoint("blog").put("IPAddress", "10.9.0.2")).links())
-			.isEqualTo(Map.of("web", "web"));
+			.containsExactly("dockermod-mask.invalid:web");
+		assertThat(Segment.Endpoint.of(this.app, endpoint("blog").put("IPAddress", "10.9.0.2")).links()).isEmpty();
 	}
 
 	@Test
@@ -193,6 +192,13 @@ class NameMasksTests {
 		JsonNode shown = DockerFormat.readLeniently(MaskLinks.hide(EngineResponse.json(NODE, this.app)).bodyInMemory());
 		assertThat(shown.at("/NetworkSettings/Networks/proxy/Links")).map(JsonNode::asString)
 			.containsExactly("other:store");
+		assertThat(shown.at("/NetworkSettings/Networks/blog/Links").isNull()).isTrue();
+	}
+
+	@Test
+	void hideRemovesTheLinkInUpperCaseThatAnExistingContainerHas() {
+		endpoint("blog").putArray("Links").add("dockermod-mask.invalid:web").add("web:WEB");
+		JsonNode shown = DockerFormat.readLeniently(MaskLinks.hide(EngineResponse.json(NODE, this.app)).bodyInMemory());
 		assertThat(shown.at("/NetworkSettings/Networks/blog/Links").isNull()).isTrue();
 	}
 

@@ -132,11 +132,11 @@ class OverlayFailureLabTests extends LabTests {
 	@Tag("release-variants")
 	void hostThatGotTheSliceOfAnotherStaysOutside() {
 		docker("network create --label " + LABEL + " copied");
-		// as an older node does
+		// directly at the daemon
 		ObjectNode copy = ((ObjectNode) lab.engine("node1").get("/networks/copied").json()).retain("Name", "Labels",
 				"IPAM");
 		assertThat(lab.engine("node3").post("/networks/create", copy.toString()).status()).isEqualTo(201);
-		// after the upgrade, the node reads its networks, as for each new overlay
+		// the node reads its networks, as for each new overlay
 		done(lab.docker("node3", "network", "create", "--label", LABEL, "next"));
 		await(30).untilAsserted(() -> assertThat(findings())
 			.contains("On node3, the network copied has the addresses of another host"));

@@ -137,7 +137,7 @@ final class LossScene {
 		forget(host);
 	}
 
-	/** Does what an older node does when it unregisters the host. */
+	/** Forgets the host without a record of its loss. */
 	void forget(String host) {
 		this.known.remove(new NodeName(host));
 		List.of("web-2", "db-1").forEach((name) -> this.containers.remove(id(name, host)));

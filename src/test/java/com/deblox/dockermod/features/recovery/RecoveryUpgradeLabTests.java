@@ -65,7 +65,7 @@ class RecoveryUpgradeLabTests extends AbstractUpgradeLabTests {
 						commandOf(old)))
 			.contains("2 of 2 backups are complete");
 
-		lab.nodes().forEach(this::upgrade);
+		upgradeAll();
 		assertThat(runs()).anySatisfy((run) -> assertThat(run.properties()).containsAll(first.properties()));
 		assertThat(reports.run("logs", first.path("name").asString())).contains(row);
 		assertThat(notes.run("logs", "--replaced", "notes")).contains("started one");

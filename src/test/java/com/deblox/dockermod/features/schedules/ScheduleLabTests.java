@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
-import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
@@ -133,7 +132,7 @@ class ScheduleLabTests extends LabTests {
 		// a run can be in the way
 		await(60).untilAsserted(() -> shop().run("move", "shop", "node2"));
 		assertThat(runs().path("schedules").findValuesAsString("next")).hasSize(1);
-		backUpInFormatThatOlderNodesRefuse(archive);
+		shop().run("backups", "create", "shop", "--live", "-o", archive);
 		shop().run("backups", "restore", archive, "--as", "copy");
 		assertThat(DeployLab.names()).filteredOn((name) -> name.startsWith("copy")).containsExactly("copy-web-1");
 		assertThat(node1.send("GET", "/cluster/projects/copy/runs").json().path("schedules").valueStream()).isEmpty();
@@ -146,21 +145,13 @@ class ScheduleLabTests extends LabTests {
 
 	@Test
 	@Tag("release-variants")
-	void olderNodesRefuseTheBackupOfAJobThatNeverRuns() throws IOException {
+	void jobThatNeverRunsHasNoSchedule() throws IOException {
 		write("""
 				  wipe: {image: busybox, volumes: ['data:/data'], labels: {dockermod.schedule: never}}
 				volumes: {data: }
 				""");
 		shop().deploy("--from-checkout", "--on", "node1");
 		assertThat(runs().path("schedules").valueStream()).isEmpty();
-		backUpInFormatThatOlderNodesRefuse(this.folder.resolve("shop.tar").toString());
-	}
-
-	private void backUpInFormatThatOlderNodesRefuse(String archive) {
-		shop().run("backups", "create", "shop", "--live", "-o", archive);
-		assertThat(Http.JSON.readTree(Lab.execute(List.of("tar", "-xOf", archive, "manifest.json")))
-			.path("format")
-			.asInt()).isEqualTo(5);
 	}
 
 	@Test

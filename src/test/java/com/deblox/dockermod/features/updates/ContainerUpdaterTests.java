@@ -93,7 +93,7 @@ class ContainerUpdaterTests {
 	@ParameterizedTest
 	@CsvSource({ "FULL_DISK, no room, true", "OTHER, no space left on device, false", ", no space left on device, true",
 			", it ended. Its last lines: no space left on device, false" })
-	void updateExplainsAFullDiskByItsCauseOrTheSentenceOfAnOlderNode(@Nullable ErrorCause cause, String message,
+	void updateExplainsAFullDiskByItsCauseOrItsSentence(@Nullable ErrorCause cause, String message,
 			boolean isExplained) {
 		EngineResponse error = EngineResponse.error(RoutingCluster.B, 409, message);
 		this.cluster.dockerB.engine()

@@ -16,16 +16,12 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.NodeFixtures;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.recreation.RecreationDaemon;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.traffic.NoTraffic;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -100,18 +96,14 @@ class PreStopTests {
 			.containsExactly(this.web, side);
 	}
 
-	/** An older node would ignore the field, so its caller runs the hook. */
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "LOST_DATA | 'web {}, api {\"restarting\":[\"api\"]}'",
-			"UPDATE_HOOKS | 'web {}, hook in api, api {}'" })
-	void updateLeavesTheHookToTheNodeOfTheContainerUnlessThatIsOlder(Capability lacking, String expected) {
+	@Test
+	void updateLeavesTheHookToTheNodeOfTheContainer() {
 		run("api", "{}", "web:service_started:true");
 		Map<UpdateTarget, ContainerDetails> project = this.daemon.containers()
 			.stream()
 			.map(ContainerDetails::new)
 			.collect(Collectors.toMap((one) -> UpdateTarget.of(NODE, one), (one) -> one));
 		Cluster cluster = mock();
-		given(cluster.node("a")).willReturn(NodeFixtures.lacking("a", lacking));
 		given(cluster.execute(any())).willAnswer((call) -> execute(call.getArgument(0)));
 		UpdateTargets targets = mock();
 		given(targets.cluster()).willReturn(cluster);
@@ -130,7 +122,7 @@ class PreStopTests {
 			.stream()
 			.filter((step) -> step.kind() == UpdateStep.Kind.UPDATE)
 			.forEach(UpdateStep::run);
-		assertThat(String.join(", ", this.events)).isEqualTo(expected);
+		assertThat(String.join(", ", this.events)).isEqualTo("web {}, api {\"restarting\":[\"api\"]}");
 	}
 
 	private String run(String service, String hostConfig, String dependencies) {

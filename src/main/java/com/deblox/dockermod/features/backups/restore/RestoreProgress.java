@@ -32,11 +32,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Carries the output of a restore from node to node. Once its deploy begins, the response
  * has the lines of a {@link RunOutput}, and then the report or the error. A restore that
- * ends earlier answers with only one of these, as an older node does.
+ * ends earlier answers with only one of these.
  */
 public final class RestoreProgress {
 
-	/** The parameter by which a node says that it reads lines. */
+	/** The parameter without which a node of the release sends no lines. */
 	static final String WANTED = "progress";
 
 	public static final String TYPE = "application/x-ndjson";
@@ -58,7 +58,7 @@ public final class RestoreProgress {
 		EngineResponse lines = EngineResponse.ndjson(self, output.follow(), () -> {
 		});
 		Consumer<JsonNode> progress = (line) -> {
-			if (request.flag(WANTED) && !line.isMissingNode()) {
+			if (!line.isMissingNode()) {
 				output.add(line);
 				response.complete(lines);
 			}

@@ -17,17 +17,6 @@ public enum BackupMode {
 	/** The node stops them, and starts them again afterwards. */
 	STOP;
 
-	/**
-	 * The parameter with which a node asks for dumps. An older one would not list them.
-	 */
-	public static final String DUMPS = "dumps";
-
-	/**
-	 * The parameter with which a node asks for a {@link PartResult} as JSON. An older one
-	 * takes each line after an archive for missing data.
-	 */
-	public static final String NOTES = "notes";
-
 	public static BackupMode of(boolean live, boolean stop) {
 		if (live && stop) {
 			throw BadRequests
@@ -36,8 +25,12 @@ public enum BackupMode {
 		return live ? LIVE : stop ? STOP : IDLE;
 	}
 
+	/** A node of the release lists its dumps, and answers in JSON, only on request. */
 	DockerPath addTo(DockerPath path) {
-		return path.with(DUMPS, true).with("live", this == LIVE).with("stop", (this == STOP) ? true : null);
+		return path.with("dumps", true)
+			.with("notes", true)
+			.with("live", this == LIVE)
+			.with("stop", (this == STOP) ? true : null);
 	}
 
 }

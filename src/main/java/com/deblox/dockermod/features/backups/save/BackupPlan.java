@@ -67,7 +67,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps, List<DatabaseCopy> copies,
 		List<String> unsaved) {
 
-	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files,
+	static BackupPlan of(DataHost self, MoveOrder order, Projects projects, ProjectCatalog files,
 			ProjectDirectory directory) {
 		List<String> errors = new ArrayList<>();
 		MoveSelection all = MoveSelection.ofBackup(self, order).checkFound(self, directory);
@@ -93,7 +93,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 			.toList()) {
 			try {
 				List<DatabaseCopy> own = DatabaseCopy.of(one, self, reports, choice.left()).toList();
-				Stream.ofNullable(withDumps ? DumpPlan.of(one, self, reports) : null).forEach(dumps::add);
+				Stream.ofNullable(DumpPlan.of(one, self, reports)).forEach(dumps::add);
 				copies.addAll(own);
 			}
 			catch (EngineException ex) {
@@ -127,7 +127,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 				this.copies.stream().filter((one) -> !failures.containsKey(one.container())).toList(), this.unsaved);
 	}
 
-	public static EngineException isEmpty(String subject, List<String> errors) {
+	static EngineException isEmpty(String subject, List<String> errors) {
 		return DataHost.refusal((subject + " has no volume and no folder of its host, so a backup would be empty. "
 				+ String.join(" ", errors))
 			.strip()
@@ -305,21 +305,17 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 	 * @param hasContainers whether the host has containers of the subject
 	 * @param stops whether the backup stops containers
 	 * @param errors the data that the backup cannot have
-	 * @param stopped the names of the containers that it stops, or {@code null} from an
-	 * older node
-	 * @param mounts each mount of each container, or {@code null} from an older node
-	 * @param staying why each of some paths is not saved, or {@code null} from an older
-	 * node
-	 * @param unmatched the values of {@code leave} that match nothing on this host, or
-	 * {@code null} from an older node
-	 * @param containers its containers, or {@code null} from an older node
+	 * @param stopped the names of the containers that it stops
+	 * @param mounts each mount of each container
+	 * @param staying why each of some paths is not saved
+	 * @param unmatched the values of {@code leave} that match nothing on this host
+	 * @param containers its containers
 	 * @param project its compose files, if this node knows any
-	 * @param holds what the backup holds on this host, or {@code null} from an older node
+	 * @param holds what the backup holds on this host
 	 */
 	public record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
-			@Nullable List<String> stopped, @Nullable List<MountReport> mounts, @Nullable Map<String, String> staying,
-			@Nullable List<String> unmatched, @Nullable List<SavedContainer> containers, @Nullable SavedProject project,
-			@Nullable List<HoldScope> holds) {
+			List<String> stopped, List<MountReport> mounts, Map<String, String> staying, List<String> unmatched,
+			List<SavedContainer> containers, @Nullable SavedProject project, List<HoldScope> holds) {
 
 		/**
 		 * The key of a folder that the containers only read, so any host's copy will do.

@@ -21,8 +21,8 @@ import com.deblox.dockermod.features.moves.MoveOrder;
 public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog catalog, ProjectDirectory directory,
 		Holds holds, HoldScopes scopes, PlacementProperties placement, BackupImages images) {
 
-	public BackupPlan plan(MoveOrder order, boolean withDumps) {
-		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, withDumps, this.projects, this.catalog,
+	public BackupPlan plan(MoveOrder order) {
+		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, this.projects, this.catalog,
 				this.directory);
 	}
 

@@ -43,10 +43,8 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 	/**
 	 * Starts a backup, or refuses it. The caller closes it.
 	 * @param output the identity of the file into which the client writes the archive
-	 * @param withNotes whether the node that joins the parts tells notes from errors
 	 */
-	public HostBackup begin(BackupPlan plan, BackupMode mode, @Nullable String output, boolean withNotes,
-			RequestContext context) {
+	public HostBackup begin(BackupPlan plan, BackupMode mode, @Nullable String output, RequestContext context) {
 		String subject = plan.selection().order().name();
 		DataHost self = this.hosts.self(RequestContext.ofNode());
 
@@ -73,8 +71,8 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 			DumpFiles dumps = new DumpFiles(plan, helper, work, this.properties.dumpLimit(), this.secrets);
 			Downtime downtime = new Downtime(self, running, this.properties.stopTime(), this.proxies,
 					() -> this.journals.startEarly(work));
-			FileCopy files = new FileCopy(helper, plan.writers(self), mode, downtime, withNotes);
-			return new HostBackup(subject, withNotes, dumps, () -> {
+			FileCopy files = new FileCopy(helper, plan.writers(self), mode, downtime);
+			return new HostBackup(subject, dumps, () -> {
 				BackupPlan rest = plan.after(dumps.failures());
 				return files.start(rest, manifestOf(rest, dumps, self), output);
 			}, (checks) -> {

@@ -136,20 +136,16 @@ public final class Backups {
 		PlannedFields.addMounts(found, summaries, fields);
 		PlannedFields.addProject(summaries, fields);
 		fields.addContainers(this.expected.describeTasks(summaries));
-		if (this.expected.hasSchedules(summaries)) {
-			fields.markSchedules();
-		}
 		InputStream blobs = new SequenceInputStream(
-				Objects.requireNonNullElse(openSnapshots(summaries, fields, errors), InputStream.nullInputStream()),
+				Objects.requireNonNullElse(openSnapshots(summaries, errors), InputStream.nullInputStream()),
 				(withImages && fields.hasProject()) ? this.images.save(fields.containers(), fields, errors::add)
 						: InputStream.nullInputStream());
 		MergedBackup archive = new MergedBackup(
 				orders.entrySet()
 					.stream()
 					.<Supplier<EngineResponse>>map((part) -> () -> Moves.execute(this.cluster, part.getKey(),
-							request(mode.addTo(DockerPath.of("host", "backup"))
-								.with("output", output)
-								.with(BackupMode.NOTES, true), part.getValue(), context)
+							request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
+									context)
 								.withStreaming(StreamOptions.ANSWER)))
 					.toList(),
 				blobs, fields, errors, listener,
@@ -161,12 +157,8 @@ public final class Backups {
 		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
 	}
 
-	/**
-	 * Returns the blobs of the project's snapshots, and notes them among the fields of
-	 * the manifest.
-	 */
-	private @Nullable TarStream openSnapshots(Map<NodeName, BackupPlan.Summary> plans, BackupManifest fields,
-			List<String> errors) {
+	/** Returns the blobs of the project's snapshots. */
+	private @Nullable TarStream openSnapshots(Map<NodeName, BackupPlan.Summary> plans, List<String> errors) {
 		List<SnapshotId> all = plans.values()
 			.stream()
 			.flatMap((plan) -> Stream.ofNullable(plan.project()))
@@ -182,7 +174,6 @@ public final class Backups {
 				.distinct()
 				.sorted()
 				.toList();
-			fields.markSnapshots();
 			return TarStream.ofBlobs("snapshots/", ids, (id) -> this.snapshots.read(all.getFirst(), id)).withoutEnd();
 		}
 		catch (EngineException ex) {
@@ -193,11 +184,7 @@ public final class Backups {
 
 	/** Keeps other changes from falling between the parts of two hosts. */
 	private Hold reserve(Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
-		List<HoldScope> scopes = plans.values()
-			.stream()
-			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
-			.flatMap(List::stream)
-			.toList();
+		List<HoldScope> scopes = plans.values().stream().flatMap((plan) -> plan.holds().stream()).toList();
 		return this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
 	}
 
@@ -224,9 +211,7 @@ public final class Backups {
 				.stream()
 				.filter((source) -> !part.leave().contains(source))
 				.forEach(entry.putArray("sources")::add);
-			if (plan.stopped() != null) {
-				plan.stopped().forEach(entry.putArray("stopped")::add);
-			}
+			plan.stopped().forEach(entry.putArray("stopped")::add);
 		});
 		PlannedFields.addMounts(found, plans, fields);
 		fields.setErrors(errors);
@@ -314,9 +299,7 @@ public final class Backups {
 		if (errors.isEmpty()) {
 			MoveOrder.checkMatched(subject.leave()
 				.stream()
-				.filter((left) -> plans.values()
-					.stream()
-					.allMatch((plan) -> plan.unmatched() != null && plan.unmatched().contains(left)))
+				.filter((left) -> plans.values().stream().allMatch((plan) -> plan.unmatched().contains(left)))
 				.toList(), subject.name());
 		}
 		Map<NodeName, MoveOrder> orders = new LinkedHashMap<>();

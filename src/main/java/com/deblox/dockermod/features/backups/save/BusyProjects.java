@@ -62,8 +62,7 @@ public record BusyProjects(Cluster cluster, Holds holds, RunRecords runs) {
 	List<String> findDisturbed(Collection<BackupPlan.Summary> plans) {
 		return plans.stream()
 			.filter(BackupPlan.Summary::stops)
-			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
-			.flatMap(List::stream)
+			.flatMap((plan) -> plan.holds().stream())
 			.filter((scope) -> scope.type() == HoldScope.Type.PROJECT)
 			.map((scope) -> new ProjectName(scope.owner(), scope.name()))
 			.distinct()

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -58,11 +57,7 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	 */
 	List<String> findMissing(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans, RequestContext context,
 			Consumer<String> drift) {
-		List<SavedContainer> saved = plans.values()
-			.stream()
-			.flatMap((plan) -> Stream.ofNullable(plan.containers()))
-			.flatMap(List::stream)
-			.toList();
+		List<SavedContainer> saved = plans.values().stream().flatMap((plan) -> plan.containers().stream()).toList();
 		ContainerEntry member = saved.stream()
 			.flatMap((one) -> this.containers.byName(one.name()).stream())
 			.filter((one) -> plans.containsKey(one.node()) && order.name().equals(one.labels().get(Labels.PROJECT)))
@@ -134,8 +129,7 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	List<SavedContainer> describeTasks(Map<NodeName, BackupPlan.Summary> plans) {
 		List<String> saved = plans.values()
 			.stream()
-			.flatMap((plan) -> Stream.ofNullable(plan.containers()))
-			.flatMap(List::stream)
+			.flatMap((plan) -> plan.containers().stream())
 			.map(SavedContainer::service)
 			.toList();
 		return plans.entrySet()
@@ -147,13 +141,6 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 			.map((task) -> new SavedContainer(task.service(), task.service(), "", false, task.name(), task.id(),
 					this.images.find(task.id()).stream().flatMap(ImageDetails::digests).distinct().toList(), Map.of()))
 			.toList();
-	}
-
-	boolean hasSchedules(Map<NodeName, BackupPlan.Summary> plans) {
-		return plans.entrySet()
-			.stream()
-			.anyMatch((plan) -> Stream.ofNullable(plan.getValue().project())
-				.anyMatch((files) -> this.catalog.hasSchedules(files.name(), files.owner(), plan.getKey())));
 	}
 
 	/** Whether a lost host is known to have no data of the project in some plans. */
@@ -170,7 +157,8 @@ public record ExpectedData(ContainerIndex containers, ResourceIndex resources, D
 	private Stream<ContainerDetails> inspect(Map<NodeName, BackupPlan.Summary> plans) {
 		return plans.entrySet()
 			.stream()
-			.flatMap((plan) -> Objects.requireNonNullElse(plan.getValue().containers(), List.<SavedContainer>of())
+			.flatMap((plan) -> plan.getValue()
+				.containers()
 				.stream()
 				.flatMap((one) -> Stream
 					.ofNullable(this.hosts.open(plan.getKey(), RequestContext.ofNode()).client().find(one.name()))));

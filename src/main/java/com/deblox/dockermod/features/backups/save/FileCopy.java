@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the volumes and folders of a host, and judges the files that have changed
  * meanwhile.
- *
- * @param withNotes whether the node that joins the parts tells notes from errors
  */
-record FileCopy(HelperContainer helper, DataWriters writers, BackupMode mode, Downtime downtime, boolean withNotes) {
+record FileCopy(HelperContainer helper, DataWriters writers, BackupMode mode, Downtime downtime) {
 
 	HostBackup.Copy start(BackupPlan plan, BackupManifest manifest, @Nullable String output) {
 		this.downtime.begin();
@@ -38,8 +36,7 @@ record FileCopy(HelperContainer helper, DataWriters writers, BackupMode mode, Do
 							+ " if it keeps no database there."));
 			}
 		}
-		List<String> notes = new ArrayList<>(
-				(this.withNotes || this.mode != BackupMode.LIVE) ? ask("changes", List.of()) : List.of());
+		List<String> notes = new ArrayList<>(ask("changes", List.of()));
 		this.downtime.describeLimit().ifPresent(notes::add);
 		return new PartResult(errors, notes, List.of());
 	}

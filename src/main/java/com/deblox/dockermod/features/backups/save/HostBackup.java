@@ -17,7 +17,6 @@ import com.deblox.dockermod.features.helpers.HelperCommand;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -30,8 +29,6 @@ public final class HostBackup extends ProducedStream {
 	private static final Logger logger = LoggerFactory.getLogger(HostBackup.class);
 
 	private final String subject;
-
-	private final boolean withNotes;
 
 	private final DumpFiles dumps;
 
@@ -47,10 +44,8 @@ public final class HostBackup extends ProducedStream {
 
 	private volatile boolean isOver;
 
-	HostBackup(String subject, boolean withNotes, DumpFiles dumps, Supplier<Copy> begin,
-			Function<Boolean, List<String>> end) {
+	HostBackup(String subject, DumpFiles dumps, Supplier<Copy> begin, Function<Boolean, List<String>> end) {
 		this.subject = subject;
-		this.withNotes = withNotes;
 		this.dumps = dumps;
 		// Stop the containers in the background, because that can take long. close()
 		// waits for it, so that a late stop cannot undo the restart.
@@ -82,7 +77,7 @@ public final class HostBackup extends ProducedStream {
 			}
 			PartResult result = copy.check().get();
 			this.isOver = true;
-			return result.withProblems(this.end.get()).toLine(this.withNotes);
+			return result.withProblems(this.end.get()).toLine();
 		}
 		catch (IOException | EngineException | DaemonError ex) {
 			release();

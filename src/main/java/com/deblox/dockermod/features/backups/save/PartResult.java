@@ -2,8 +2,6 @@ package com.deblox.dockermod.features.backups.save;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -28,7 +26,9 @@ record PartResult(List<String> errors, List<String> notes, List<String> problems
 		problems = problems.stream().map(DockerFormat::oneLine).toList();
 	}
 
-	/** An older node sends sentences, each of which can mean missing data. */
+	/**
+	 * A host that fails after its manifest sends a sentence, which can mean missing data.
+	 */
 	static PartResult parse(String line) {
 		JsonNode json = DockerFormat.readLeniently(line.getBytes(StandardCharsets.UTF_8));
 		return !json.has("errors") ? new PartResult(List.of(line), List.of(), List.of())
@@ -41,12 +41,9 @@ record PartResult(List<String> errors, List<String> notes, List<String> problems
 	}
 
 	/** Returns the line, or {@code null} if there is nothing to say. */
-	byte @Nullable [] toLine(boolean asJson) {
-		String text = Stream.of(this.errors, this.notes, this.problems)
-			.flatMap(List::stream)
-			.collect(Collectors.joining(" "));
-		return text.isEmpty() ? null
-				: BackupTrailer.note(!asJson ? text : JsonMapper.shared().writeValueAsString(this));
+	byte @Nullable [] toLine() {
+		return (this.errors.isEmpty() && this.notes.isEmpty() && this.problems.isEmpty()) ? null
+				: BackupTrailer.note(JsonMapper.shared().writeValueAsString(this));
 	}
 
 }

@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.backups.save;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupManifest;
@@ -17,20 +16,18 @@ final class PlannedFields {
 
 	/**
 	 * Lists the mounts of all hosts, the paths that the backup leaves out, and the hosts
-	 * that are lost or too old to report their mounts.
+	 * that are lost.
 	 */
 	static void addMounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans,
 			BackupManifest manifest) {
 		manifest.setMounts(found.stream()
 			.flatMap((host) -> Stream.ofNullable(plans.get(host.node())))
-			.flatMap((plan) -> Stream.ofNullable(plan.mounts()))
-			.flatMap(List::stream)
+			.flatMap((plan) -> plan.mounts().stream())
 			.toList());
 		for (SourceFinder.Found host : found) {
 			BackupPlan.Summary plan = plans.get(host.node());
-			if (plan != null && plan.mounts() != null) {
-				Objects.requireNonNullElse(plan.staying(), Map.<String, String>of())
-					.forEach((path, reason) -> manifest.addLeftOut(host.node().value(), path, reason));
+			if (plan != null) {
+				plan.staying().forEach((path, reason) -> manifest.addLeftOut(host.node().value(), path, reason));
 			}
 			else {
 				manifest.addMountsUnknownOn(host.node().value());
@@ -41,9 +38,7 @@ final class PlannedFields {
 	/** Describes what a restore needs to start the project. */
 	static void addProject(Map<NodeName, BackupPlan.Summary> plans, BackupManifest manifest) {
 		for (BackupPlan.Summary plan : plans.values()) {
-			if (plan.containers() != null) {
-				manifest.addContainers(plan.containers());
-			}
+			manifest.addContainers(plan.containers());
 			if (plan.project() != null && !manifest.hasProject()) {
 				manifest.setProject(plan.project());
 			}

@@ -40,7 +40,7 @@ public record RestoreRun(UnpackedArchive unpacked, String work, RestoreRequest r
 	 */
 	public void storeBlobs(Snapshots snapshots) {
 		SavedProject project = this.request.project();
-		if (project != null && manifest().mayHaveSnapshots()) {
+		if (project != null && !project.snapshots().isEmpty()) {
 			try (InputStream blobs = this.unpacked.openBlobs()) {
 				snapshots.store(project.owner(), blobs);
 			}

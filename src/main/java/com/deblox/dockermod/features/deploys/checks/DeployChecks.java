@@ -183,8 +183,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	 * @param services the change of each service
 	 * @param warnings the warnings of compose, and of the node
 	 * @param objections the reasons why a run would be refused, unless it accepts them
-	 * @param readsHostFiles tells this node from an older one, which ignores the files
-	 * above the folder and the settings that only the host has
+	 * @param readsHostFiles always true. The command of the release requires it
 	 * @param rollbackTo the number of the deploy to which a rollback returns
 	 * @param commit the git commit of the last deploy, or an empty string
 	 * @param buildsOn where an administrator should build. A user has a builder

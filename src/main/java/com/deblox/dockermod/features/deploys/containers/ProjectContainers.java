@@ -250,8 +250,7 @@ public final class ProjectContainers {
 	}
 
 	/**
-	 * Lets the nodes of some listed containers kill their {@link OrphanProcesses}. An
-	 * older node cannot, and a rollback then goes on without that.
+	 * Lets the nodes of some listed containers kill their {@link OrphanProcesses}.
 	 */
 	public void killOrphans(Stream<ContainerSummary> rows) {
 		rows.collect(Collectors.groupingBy(ProjectContainers::nodeOf,

@@ -40,7 +40,7 @@ import tools.jackson.databind.JsonNode;
  * @param waiting the services that it has left alone, because they needed an unavailable
  * host
  * @param journal what is left to finish or to roll back, or {@code null}
- * @param report older nodes write none
+ * @param report {@code null} in the first records
  * @param tasks the services to which it has given no container
  * @param taskMounts the data of these that lies outside the project's volumes
  * @param schedules the schedule of each task that has one
@@ -54,7 +54,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Schedule> schedules) implements DurableMap.Value {
 
 	/**
-	 * Accepts the records of older nodes, which lack the later components.
+	 * Accepts the stored records that lack the later components.
 	 */
 	public Deploy {
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
@@ -145,7 +145,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		});
 	}
 
-	/** Keeps only the report. To an older node, such a deploy is forgotten. */
+	/** Keeps only the report. */
 	public Deploy failed() {
 		boolean isRolledBack = this.journal != null && this.journal.whole() == null;
 		String interrupted = "The deploy was interrupted, and "
@@ -237,8 +237,8 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 * @param id the value of that label
 	 * @param caller the rights of the client, as nodes send them
 	 * @param replicas the containers that the project had, once the rollout has begun
-	 * @param node the node that runs the deploy. Older nodes write neither this nor the
-	 * rest
+	 * @param node the node that runs the deploy. The first journals have neither this nor
+	 * the rest
 	 * @param absent the hosts that were unavailable when the rollout began
 	 * @param files what a rollback gives back, or {@code null} once it has done so
 	 * @param whole set once a deploy without a rollback has begun to change containers
@@ -323,7 +323,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 */
 	public record FormerFiles(boolean applied, @Nullable StoredProject stored, Map<String, String> onHost) {
 
-		/** Stands in for the entry that the journal of an older node lacks. */
+		/** Stands in for the entry that a journal without a node lacks. */
 		public static final FormerFiles UNKNOWN = new FormerFiles(true, null, Map.of());
 
 		/** Leaves out the texts, which can hold secrets. */

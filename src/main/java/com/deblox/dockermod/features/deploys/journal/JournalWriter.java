@@ -89,7 +89,7 @@ public final class JournalWriter {
 		List<Deploy.Replica> replicas = new ArrayList<>();
 		for (ContainerSummary row : plan.rows()) {
 			ContainerDetails one = client.inspect(row.id());
-			// an older node takes no hold
+			// a hold of the other side of a split is not seen here
 			if (!TemporaryName.original(one.name()).equals(one.name())) {
 				throw new DeployFailure(one.name() + " is part of an update or a move that goes on: wait for its end");
 			}

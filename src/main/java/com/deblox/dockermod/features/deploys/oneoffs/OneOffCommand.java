@@ -17,12 +17,10 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.checks.TaskSettings;
 import com.deblox.dockermod.server.rest.MessageField;
-import com.deblox.dockermod.server.rest.StrictJson;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -67,12 +65,6 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 				body.path("user").asString(null), body.path("workdir").asString(null),
 				body.path("tty").asBoolean(false), body.path("detach").asBoolean(false),
 				body.path("repair").asBoolean(false));
-	}
-
-	/** An older node refuses the fields that it does not know. */
-	byte[] toBody() {
-		ObjectNode body = JsonMapper.shared().valueToTree(this);
-		return StrictJson.write(body.removeIf((value) -> value.isBoolean() && !value.asBoolean()));
 	}
 
 	/** Also protects the data that the {@link DatabaseGuard} does not know. */

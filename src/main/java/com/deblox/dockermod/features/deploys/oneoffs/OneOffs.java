@@ -34,10 +34,9 @@ import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import org.jspecify.annotations.Nullable;
+import org.springframework.modulith.NamedInterface;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.modulith.NamedInterface;
 
 /**
  * Sends the request for a one-off container to the nodes that do the work, and takes it
@@ -45,8 +44,6 @@ import org.springframework.modulith.NamedInterface;
  */
 @NamedInterface("runs")
 public final class OneOffs {
-
-	private static final String LACK = "cannot run this one-off container";
 
 	private final Cluster cluster;
 
@@ -184,8 +181,7 @@ public final class OneOffs {
 					.of("POST", path.with("project", project.name()).with("home", project.node()), context,
 							Deadline.whileActive(silence))
 					.withStreaming(StreamOptions.ANSWER)
-					.withBody(command.toBody()),
-				LACK);
+					.withBody(JsonMapper.shared().writeValueAsBytes(command)));
 	}
 
 	/** Lists the detached runs of a project, the newest first. */
@@ -197,18 +193,18 @@ public final class OneOffs {
 			.toList();
 	}
 
-	/** Answers a request of {@link #send}. An older node sends no name. */
+	/** Answers a request of {@link #send}. */
 	public EngineResponse answer(ComposeVerb verb, ProjectId project, EngineRequest request)
 			throws IOException, InterruptedException {
 		NodeName self = this.cluster.self();
 		OneOffCommand command = OneOffCommand.of(DockerFormat.readLeniently(request.body()));
-		String name = Objects.requireNonNullElse(request.path().parameter("name"), nameFor(project, command.service()));
 		try {
 			return switch (verb) {
 				case PREVIEW_TASK ->
 					EngineResponse.json(self, this.tasks.read(project, command.service(), request.context()).images());
-				case TASK -> EngineResponse.json(self, this.tasks.create(project, name, command, request.context()));
-				default -> takeOver(project, name, command, request);
+				case TASK ->
+					EngineResponse.json(self, this.tasks.create(project, nameIn(request), command, request.context()));
+				default -> takeOver(project, nameIn(request), command, request);
 			};
 		}
 		catch (DaemonError ex) {
@@ -216,6 +212,10 @@ public final class OneOffs {
 					(ex.status() == ErrorCode.FORBIDDEN.status()) ? ErrorCode.FORBIDDEN : ErrorCode.CONFLICT, self,
 					self + " cannot run the one-off container: " + ex.getMessage(), ex);
 		}
+	}
+
+	private static String nameIn(EngineRequest request) {
+		return Objects.requireNonNull(request.path().parameter("name"));
 	}
 
 	private EngineResponse takeOver(ProjectId project, String name, OneOffCommand command, EngineRequest request) {

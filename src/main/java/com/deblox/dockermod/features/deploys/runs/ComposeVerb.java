@@ -57,12 +57,4 @@ public enum ComposeVerb {
 		return this == DEPLOY || this == PREVIEW_DEPLOY;
 	}
 
-	public boolean concernsRollback() {
-		return this == ROLLBACK || this == PREVIEW_ROLLBACK;
-	}
-
-	public boolean concernsRestart() {
-		return this == RESTART || this == PREVIEW_RESTART;
-	}
-
 }

@@ -36,7 +36,7 @@ class RestoreProgressTests {
 
 	@Test
 	void lineArrivesBeforeTheRestoreEnds() throws InterruptedException {
-		EngineResponse response = answer(true, (progress) -> {
+		EngineResponse response = answer((progress) -> {
 			progress.accept(LINE);
 			this.seen.orTimeout(30, TimeUnit.SECONDS).join();
 			return REPORT;
@@ -45,24 +45,15 @@ class RestoreProgressTests {
 		assertThat(this.seen).isCompletedWithValue(LINE);
 	}
 
-	@Test
-	void olderNodeGetsOnlyTheReport() throws InterruptedException {
-		assertThat(answer(false, (progress) -> {
-			progress.accept(LINE);
-			return REPORT;
-		}).takeBody()).asString(StandardCharsets.UTF_8).isEqualTo(REPORT.toString());
-	}
-
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void failureKeepsItsStatus(boolean wantsLines) {
-		assertThatExceptionOfType(EngineException.class)
-			.isThrownBy(() -> RestoreProgress.read(answer(wantsLines, (progress) -> {
+	void failureKeepsItsStatus(boolean hasBegun) {
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> RestoreProgress.read(answer((progress) -> {
+			if (hasBegun) {
 				progress.accept(LINE);
-				throw new EngineException(ErrorCode.BUSY, null, "later");
-			}), this.seen::complete))
-			.withMessage("later")
-			.matches((ex) -> ex.errorCode() == ErrorCode.BUSY);
+			}
+			throw new EngineException(ErrorCode.BUSY, null, "later");
+		}), this.seen::complete)).withMessage("later").matches((ex) -> ex.errorCode() == ErrorCode.BUSY);
 	}
 
 	@Test
@@ -75,11 +66,9 @@ class RestoreProgressTests {
 			.withMessageStartingWith("home was lost");
 	}
 
-	private static EngineResponse answer(boolean wantsLines, Function<Consumer<JsonNode>, JsonNode> restore)
-			throws InterruptedException {
+	private static EngineResponse answer(Function<Consumer<JsonNode>, JsonNode> restore) throws InterruptedException {
 		return RestoreProgress.answer(HOME,
-				EngineRequest.of("POST", RestoreForwarder.PATH.with(RestoreProgress.WANTED, wantsLines ? true : null),
-						RequestContext.ofNode(), Deadline.untilCallerLeaves()),
+				EngineRequest.of("POST", RestoreForwarder.PATH, RequestContext.ofNode(), Deadline.untilCallerLeaves()),
 				restore);
 	}
 

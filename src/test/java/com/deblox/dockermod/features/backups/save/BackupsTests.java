@@ -28,7 +28,6 @@ import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -90,22 +89,25 @@ class BackupsTests {
 				Map.of(A, lacking("a", order.leave()), B, lacking("b", List.of("/srv/tpyo"))), false,
 				new ArrayList<>()))
 			.withMessageStartingWith("--leave /srv/tpyo matches nothing in shop");
-		assertThat(Backups.divide(order, Map.of(A, lacking("a", order.leave()), B, lacking("b", null)), false,
+		assertThat(Backups.divide(order, Map.of(A, lacking("a", order.leave()), B, lacking("b", List.of())), false,
 				new ArrayList<>()))
-			.as("an older node does not tell")
 			.containsOnlyKeys(A, B);
 	}
 
-	private static BackupPlan.Summary lacking(String volume, @Nullable List<String> unmatched) {
-		return new BackupPlan.Summary(Map.of(volume, volume), true, false, List.of(), null, null, null, unmatched, null,
-				null, null);
+	private static BackupPlan.Summary lacking(String volume, List<String> unmatched) {
+		return plan(Map.of(volume, volume), false, unmatched);
+	}
+
+	private static BackupPlan.Summary plan(Map<String, String> sources, boolean stops, List<String> unmatched) {
+		return new BackupPlan.Summary(sources, true, stops, List.of(), List.of(), List.of(), Map.of(), unmatched,
+				List.of(), null, List.of());
 	}
 
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,
 			boolean stops) {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
-		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null, null, null, null));
-		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null, null, null, null));
+		plans.put(A, plan(first, stops, List.of()));
+		plans.put(B, plan(second, stops, List.of()));
 		return Backups.divide(SHOP, plans, false, new ArrayList<>());
 	}
 
@@ -133,21 +135,18 @@ class BackupsTests {
 	@Test
 	void notesAndProblemsAreErrorsOnlyForThoseWhoWouldMissThem() throws IOException {
 		PartResult result = new PartResult(List.of(), List.of("log\ngrew."), List.of("db is down."));
-		BackupManifest today = manifestAfter(result, true, true);
+		BackupManifest today = manifestAfter(result, true);
 		assertThat(new PartResult(today.errors(), today.notes(), today.problems())).isEqualTo(result);
-		assertThat(manifestAfter(result, true, false).errors()).as("an older command").containsExactly("db is down.");
-		assertThat(manifestAfter(result, false, true).errors()).as("an older node")
-			.containsExactly("log grew. db is down.");
-		assertThat(manifestAfter(new PartResult(List.of("lacks a"), List.of(), List.of()), true, true).errors())
+		assertThat(manifestAfter(result, false).errors()).as("a client such as curl").containsExactly("db is down.");
+		assertThat(manifestAfter(new PartResult(List.of("lacks a"), List.of(), List.of()), true).errors())
 			.containsExactly("lacks a");
 	}
 
-	private static BackupManifest manifestAfter(PartResult result, boolean asJson, boolean showsProblems)
-			throws IOException {
+	private static BackupManifest manifestAfter(PartResult result, boolean showsProblems) throws IOException {
 		MergedBackup.Listener client = mock();
 		when(client.showsProblems()).thenReturn(showsProblems);
 		InputStream part = new ByteArrayInputStream(
-				join(archive("one", new byte[1]), Objects.requireNonNull(result.toLine(asJson))));
+				join(archive("one", new byte[1]), Objects.requireNonNull(result.toLine())));
 		try (InputStream merged = new MergedBackup(List.of(() -> new EngineResponse(A, 200, Map.of(), part, () -> {
 		})), null, BackupManifest.empty(), List.of(), client, null)) {
 			return new BackupManifest(Objects.requireNonNull(new CheckedBackup(merged).readManifest()));

@@ -121,8 +121,8 @@ class ExpectedDataTests {
 				List.of(), List.of(mounted))));
 		when(this.resources.volumes()).thenReturn(List
 			.of(new ResourceEntry(ResourceEntry.Kind.VOLUME, volume, lost, "p", null, VolumeStorage.HOST, null, SELF)));
-		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), null, null,
-				null, null, null, FILES, null);
+		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), List.of(),
+				List.of(), Map.of(), List.of(), List.of(), FILES, List.of());
 		assertThat(new ExpectedData(containers, this.resources, this.hosts, mock(), this.projects, mock(), mock(),
 				this.rules, mock())
 			.needsNothingFrom(lost, List.of(plan), RequestContext.ofNode())).isEqualTo(costsNothing);
@@ -157,9 +157,9 @@ class ExpectedDataTests {
 				"running", null, null, 0, Map.of(Labels.PROJECT, "p"), 0, List.of(), null)));
 		ProjectCatalog catalog = mock();
 		when(catalog.lastDeployed(any())).thenReturn(deployed);
-		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), null, null,
-				null, null, List.of(new SavedContainer("web", "web", "1", true, "", "", List.of(), Map.of())), FILES,
-				null);
+		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), List.of(),
+				List.of(), Map.of(), List.of(),
+				List.of(new SavedContainer("web", "web", "1", true, "", "", List.of(), Map.of())), FILES, List.of());
 		return String.join(" ",
 				new ExpectedData(containers, this.resources, this.hosts, catalog, this.projects, mock(), mock(),
 						this.rules, mock())
