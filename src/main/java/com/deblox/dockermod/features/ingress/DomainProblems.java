@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.ingress.sites.IngressProblem;
+import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
 

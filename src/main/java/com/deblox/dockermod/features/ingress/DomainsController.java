@@ -10,7 +10,15 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.tokens.TokenNames;
-import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
+import com.deblox.dockermod.features.ingress.certificates.ShownCertificate;
+import com.deblox.dockermod.features.ingress.sites.Grant;
+import com.deblox.dockermod.features.ingress.sites.Replica;
+import com.deblox.dockermod.features.ingress.sites.Site;
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
+import com.deblox.dockermod.features.ingress.store.IngressEntry;
+import com.deblox.dockermod.features.ingress.store.IngressEntry.Attempt;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
+import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.Pem;
@@ -75,9 +83,9 @@ class DomainsController {
 			throw new EngineException(ErrorCode.NOT_FOUND, null,
 					"No container has the domain " + BadRequests.shown(name) + ": 'dockermod domains' lists them");
 		}
-		if (!Renewals.isAutomatic(name)) {
+		if (!SiteCertificate.isAutomatic(name)) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
-					"No HTTP challenge gets a certificate for " + name + ": " + Renewals.remedyFor(name));
+					"No HTTP challenge gets a certificate for " + name + ": " + SiteCertificate.remedyFor(name));
 		}
 		SiteCertificate present = this.store.certificate(name);
 		Attempt before = this.store.attempt(name);

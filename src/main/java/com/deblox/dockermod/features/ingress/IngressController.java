@@ -16,6 +16,16 @@ import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.features.ingress.certificates.ShownCertificate;
+import com.deblox.dockermod.features.ingress.sites.IngressException;
+import com.deblox.dockermod.features.ingress.sites.IngressProblem;
+import com.deblox.dockermod.features.ingress.sites.Middleware;
+import com.deblox.dockermod.features.ingress.sites.MiddlewareTypes;
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
+import com.deblox.dockermod.features.ingress.sites.TrustedProxies;
+import com.deblox.dockermod.features.ingress.store.IngressEntry;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
+import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.JsonBodies;
 import com.deblox.dockermod.server.rest.MessageField;
@@ -89,7 +99,7 @@ class IngressController {
 				.ofNullable(this.store.attempt(domain))
 				.map(IngressEntry.Attempt::problem)
 				.map(IngressProblem::reason)
-				.orElse(Renewals.isAutomatic(domain) ? null : "no HTTP challenge gets a certificate for a wildcard")));
+				.orElse(SiteCertificate.isAutomatic(domain) ? null : "no HTTP challenge gets a certificate for a wildcard")));
 	}
 
 	private Host describe(NodeName host, List<Finding> firewalls) {
@@ -173,7 +183,7 @@ class IngressController {
 			.findFirst()
 			.orElseThrow(() -> missing("added certificate whose first name is", name));
 		dependentsOf(own).map(Dependent::domain)
-			.filter((domain) -> !Renewals.isAutomatic(domain))
+			.filter((domain) -> !SiteCertificate.isAutomatic(domain))
 			.findFirst()
 			.ifPresent((wildcard) -> {
 				throw new EngineException(ErrorCode.CONFLICT, null, "The site " + wildcard

@@ -29,8 +29,12 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.features.ingress.certificates.DnsOrders;
 import com.deblox.dockermod.features.ingress.probes.InputRules;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
+import com.deblox.dockermod.features.ingress.settings.IngressProperties;
+import com.deblox.dockermod.features.ingress.sites.Replica;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
 import org.springframework.beans.factory.ObjectProvider;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -19,10 +19,22 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.core.traffic.Departures;
-import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+import com.deblox.dockermod.features.ingress.certificates.DnsOrders;
+import com.deblox.dockermod.features.ingress.certificates.Renewals;
 import com.deblox.dockermod.features.ingress.probes.LostHosts;
+import com.deblox.dockermod.features.ingress.proxy.IngressHost;
+import com.deblox.dockermod.features.ingress.proxy.ProxySupply;
+import com.deblox.dockermod.features.ingress.replicas.LocalReplicas;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.requests.LogCollector;
+import com.deblox.dockermod.features.ingress.settings.IngressProperties;
+import com.deblox.dockermod.features.ingress.sites.IngressProblem;
+import com.deblox.dockermod.features.ingress.sites.Replica;
+import com.deblox.dockermod.features.ingress.sites.Site;
+import com.deblox.dockermod.features.ingress.sites.TrustedProxies;
+import com.deblox.dockermod.features.ingress.store.IngressEntry.Report;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
+import com.deblox.dockermod.features.ingress.store.Sites;
 
 /**
  * Decides when the parts of this feature run. Each has a thread of its own, so that

@@ -13,8 +13,14 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.ingress.checks.LostProtections;
+import com.deblox.dockermod.features.ingress.sites.DomainLabels;
+import com.deblox.dockermod.features.ingress.sites.ForeignLabels;
+import com.deblox.dockermod.features.ingress.sites.IgnoredLabels;
+import com.deblox.dockermod.features.ingress.sites.IngressException;
+import com.deblox.dockermod.features.ingress.sites.Middleware;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Adds a warning to the response to a create whose labels for a domain cannot work.
@@ -48,8 +54,9 @@ public final class LabelWarnings implements EngineFilter {
 		try {
 			if (!spec.label(Labels.DOMAIN).isBlank()) {
 				DomainLabels.parse(DomainLabels.select(spec.labels()), null);
-				findWeakerRoutes(spec.labels(), stored).forEach(warnings::add);
-				new LostProtections(stored).findBypasses(spec.labels()).forEach(warnings::add);
+				LostProtections protections = new LostProtections(stored);
+protections.findWeakerRoutes(spec.labels()).forEach(warnings::add);
+protections.findBypasses(spec.labels()).forEach(warnings::add);
 				ForeignLabels.findLostProtection(spec.labels(), stored)
 					.ifPresent((lost) -> warnings.add("The container has a domain, and " + lost.getMessage() + "."));
 			}
@@ -58,25 +65,6 @@ public final class LabelWarnings implements EngineFilter {
 			warnings.add("The container gets no requests, because " + ex.getMessage() + ".");
 		}
 		return warnings;
-	}
-
-	/**
-	 * Finds the named routes that lose a password or an allow list, and get no other one.
-	 * A route without middlewares is open on purpose.
-	 */
-	static Stream<String> findWeakerRoutes(JsonNode labels, Function<String, @Nullable Middleware> stored) {
-		List<DomainLabels.Route> routes = DomainLabels.routesIn(labels);
-		Function<DomainLabels.Route, Stream<Middleware>> protections = (route) -> route.middlewares()
-			.stream()
-			.flatMap((name) -> Stream.ofNullable(stored.apply(name)))
-			.filter(Middleware::protects);
-		return routes.stream()
-			.filter((route) -> !route.middlewares().isEmpty())
-			.flatMap((route) -> protections.apply(routes.getFirst())
-				.filter((lost) -> protections.apply(route).noneMatch((own) -> own.type().equals(lost.type())))
-				.map((lost) -> route.site() + " is not behind " + lost.name()
-						+ ", because the middlewares of a named route replace the others: to keep it, write "
-						+ lost.name() + "," + String.join(",", route.middlewares()) + "."));
 	}
 
 }

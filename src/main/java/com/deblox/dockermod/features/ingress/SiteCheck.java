@@ -15,6 +15,9 @@ import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.ingress.store.IngressEntry;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
+import com.deblox.dockermod.features.ingress.store.Sites;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

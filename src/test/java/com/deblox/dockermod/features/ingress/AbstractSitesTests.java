@@ -7,6 +7,16 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.features.ingress.certificates.Renewals;
+import com.deblox.dockermod.features.ingress.sites.IngressException;
+import com.deblox.dockermod.features.ingress.sites.IngressProblem;
+import com.deblox.dockermod.features.ingress.sites.Replica;
+import com.deblox.dockermod.features.ingress.sites.Site;
+import com.deblox.dockermod.features.ingress.sites.SiteAddress;
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
+import com.deblox.dockermod.features.ingress.store.IngressEntry;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
+import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.frontends.api.ServedApi;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

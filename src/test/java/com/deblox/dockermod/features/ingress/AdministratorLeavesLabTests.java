@@ -11,6 +11,7 @@ import java.util.UUID;
 import javax.net.ssl.SSLSocket;
 
 import com.deblox.dockermod.docs.Page;
+import com.deblox.dockermod.features.ingress.certificates.ChallengeResponder;
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Http;

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.net.URI;
 import java.util.List;
 
+import com.deblox.dockermod.features.ingress.sites.SiteAddress;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.ingress.sites.Middleware;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

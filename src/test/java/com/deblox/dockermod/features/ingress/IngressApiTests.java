@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.List;
 
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
 import com.deblox.dockermod.frontends.api.ServedApi;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;

@@ -15,6 +15,10 @@ import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
+import com.deblox.dockermod.features.ingress.store.IngressEntry;
+import com.deblox.dockermod.features.ingress.store.IngressStore;
+import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -31,7 +35,7 @@ public class IngressBeans {
 	private static final CertificateAuthority AUTHORITY = CertificateAuthority.forSites("test");
 
 	@Bean
-	IngressStore ingressStore(TestNode node, Clock clock) throws IOException {
+	public IngressStore ingressStore(TestNode node, Clock clock) throws IOException {
 		Path folder = Files.createTempDirectory(Path.of("target"), "ingress");
 		return new IngressStore(new DurableMap<>(node.hazelcast, node.handlers, String.valueOf(folder.getFileName()),
 				new SealedFile(new DurableFile(folder.resolve("ingress")), TestMembers.SECRET), IngressEntry.class,
@@ -39,7 +43,7 @@ public class IngressBeans {
 	}
 
 	/** Returns labels such as {@code port=80}, with the prefix of DockerMod. */
-	static ObjectNode labels(String... labels) {
+	public static ObjectNode labels(String... labels) {
 		ObjectNode json = JsonNodeFactory.instance.objectNode();
 		Stream.of(labels)
 			.map((label) -> label.split("=", 2))
@@ -47,7 +51,7 @@ public class IngressBeans {
 		return json;
 	}
 
-	static SiteCertificate certificate(String source, String name, Instant now) {
+	public static SiteCertificate certificate(String source, String name, Instant now) {
 		KeyPair keys = CertificateAuthority.newKey();
 		return SiteCertificate.of(source,
 				List.of(AUTHORITY.issueForSite(name, keys.getPublic(), now, Duration.ofDays(89))), keys.getPrivate());

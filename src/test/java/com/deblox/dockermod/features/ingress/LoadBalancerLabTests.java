@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.features.ingress.proxy.TraefikFile;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.OverlayLab;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;

@@ -35,9 +35,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A client of the sites that verifies their certificates, and repeats no request.
  */
-record Visitor(SSLContext trust) {
+public record Visitor(SSLContext trust) {
 
-	static final Path TRAEFIK = Path.of("/var/cache/dockermod-lab/traefik/bin/traefik");
+	public static final Path TRAEFIK = Path.of("/var/cache/dockermod-lab/traefik/bin/traefik");
 
 	private static final int TIMEOUT = 10_000;
 
@@ -63,7 +63,7 @@ record Visitor(SSLContext trust) {
 	}
 
 	/** Returns the header for a password. */
-	static String login(String user, String password) {
+	public static String login(String user, String password) {
 		return "Authorization: Basic "
 				+ Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)) + "\r\n";
 	}
@@ -78,12 +78,12 @@ record Visitor(SSLContext trust) {
 		}
 	}
 
-	static String get(Socket socket, String domain, String path, String... headers) throws IOException {
+	public static String get(Socket socket, String domain, String path, String... headers) throws IOException {
 		send(socket, "GET " + path + " HTTP/1.0\r\nHost: " + domain + "\r\n" + String.join("", headers) + "\r\n");
 		return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 	}
 
-	static void send(Socket socket, String text) throws IOException {
+	public static void send(Socket socket, String text) throws IOException {
 		socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
 	}
 

@@ -3,6 +3,10 @@ package com.deblox.dockermod.features.ingress;
 import java.time.Duration;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.features.ingress.checks.SitePlans;
+import com.deblox.dockermod.features.ingress.sites.Replica;
+import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
+import com.deblox.dockermod.features.ingress.sites.VacantDomains;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

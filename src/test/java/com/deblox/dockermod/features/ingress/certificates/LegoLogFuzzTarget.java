@@ -1,0 +1,36 @@
+package com.deblox.dockermod.features.ingress.certificates;
+
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.fuzz.FuzzTarget;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The error of an order quotes lego's log in one short line, without the credential. */
+class LegoLogFuzzTarget extends FuzzTarget {
+
+	private static final String SECRET = "s3cret/+\"token";
+
+	@Override
+	protected boolean check(byte[] input) {
+		String log = text(input);
+		assertThat(LegoHelper.failure("1", log, Map.of("API_TOKEN", SECRET)).what()).doesNotContain(SECRET)
+			.doesNotContainPattern("\\p{Cntrl}")
+			.hasSizeLessThan(2000);
+		return log.contains(SECRET);
+	}
+
+	@Override
+	protected List<byte[]> samples() {
+		return utf8(
+				"2027/01/05 10:00:00 [INFO] acme: Obtaining\n2027/01/05 10:00:01 Could not obtain certificates:\n\t403 for "
+						+ SECRET);
+	}
+
+	@Override
+	protected List<byte[]> tokens() {
+		return utf8(SECRET, "[INFO]", "2027/01/05 10:00:00 ", "\n", "\r", "\033", "$1");
+	}
+
+}
