@@ -25,11 +25,12 @@ import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.audit.AuditFilter;
 import com.deblox.dockermod.features.backups.BackupFilter;
 import com.deblox.dockermod.features.builds.BuildsFilter;
+import com.deblox.dockermod.features.charts.ChartsFilter;
 import com.deblox.dockermod.features.deploys.ComposeFilter;
 import com.deblox.dockermod.features.failover.FailoverFilter;
 import com.deblox.dockermod.features.files.FilesFilter;
+import com.deblox.dockermod.features.filesnapshots.SnapshotFilter;
 import com.deblox.dockermod.features.git.GitFilter;
-import com.deblox.dockermod.features.history.HistoryFilter;
 import com.deblox.dockermod.features.ingress.IngressFilter;
 import com.deblox.dockermod.features.ingress.LabelWarnings;
 import com.deblox.dockermod.features.leases.LeaseFilter;
@@ -42,7 +43,6 @@ import com.deblox.dockermod.features.overlay.OverlayFilter;
 import com.deblox.dockermod.features.problems.FailedStarts;
 import com.deblox.dockermod.features.projectfiles.FileSupplyFilter;
 import com.deblox.dockermod.features.recovery.AwaitedHomeFilter;
-import com.deblox.dockermod.features.snapshots.SnapshotFilter;
 import com.deblox.dockermod.features.stats.StatsFilter;
 import com.deblox.dockermod.features.updates.RecreationFilter;
 
@@ -62,7 +62,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param members tells other nodes in which part of a split cluster this one is
  * @param departures learns which containers leave the traffic
  * @param audit searches in the audit records of this node, for administrators
- * @param history answers with the last hour of this host, and checks the owners itself
+ * @param charts answers with the last hour of this host, and checks the owners itself
  * @param keptLogs answers with the logs of removed containers, and checks the owners
  * itself
  * @param backups runs backups and restores for administrators, and passes the other verbs
@@ -108,7 +108,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * subnets} or the daemon chose it
  */
 record HostFilters(LeaseFilter leases, MemberViews members, Departures departures, AuditFilter audit,
-		HistoryFilter history, KeptLogFilter keptLogs, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
+		ChartsFilter charts, KeptLogFilter keptLogs, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
 		SnapshotFilter snapshots, GitFilter git, RecreationFilter recreation, FilesFilter files, BuildsFilter builds,
 		IndexFilter index, LabelWarnings labels, IngressFilter ingress, RightsFilter rights, LimitsFilter limits,
 		HomeFilter homes, AwaitedHomeFilter awaitedHomes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
@@ -119,11 +119,11 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 		NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.keptLogs,
-				this.backups, this.moves, this.compose, this.snapshots, this.git, this.recreation, this.files,
-				this.builds, this.index, this.labels, this.ingress, this.rights, this.limits, this.homes,
-				this.awaitedHomes, this.failoverFilter, this.fileSupply, this.records, this.earlyChecks, this.logKeeper,
-				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
+		return List.of(this.leases, this.members, this.departures, this.audit, this.charts, this.keptLogs, this.backups,
+				this.moves, this.compose, this.snapshots, this.git, this.recreation, this.files, this.builds,
+				this.index, this.labels, this.ingress, this.rights, this.limits, this.homes, this.awaitedHomes,
+				this.failoverFilter, this.fileSupply, this.records, this.earlyChecks, this.logKeeper, this.logSearch,
+				this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
 				this.containerPrunes, this.volumePrunes, this.imageIds, this.imageExports, this.networkIds,
 				this.subnets, this.networkGuard);
 	}

@@ -12,7 +12,7 @@
 @ApplicationModule(id = "backups", allowedDependencies = { "projects", "moves", "membership", "provisioning", "index",
 		"placement", "routing", "membership", "observability", "rest", "security", "web", "archive", "bytes", "client",
 		"docker", "engine", "formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
-		"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "snapshots", "secrets", "compose",
+		"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "filesnapshots", "secrets", "compose",
 		"replication", "settings", "problems", "updates", "rights", "images", "losses", "deploys :: runs" })
 @NullMarked
 package com.deblox.dockermod.features.backups;

@@ -16,7 +16,7 @@
  */
 @ApplicationModule(id = "compose",
 		allowedDependencies = { "bytes", "capacity", "docker", "engine", "index", "labels", "linux", "membership",
-				"placement", "projectfiles", "projects", "routing", "settings", "web", "formats", "snapshots",
+				"placement", "projectfiles", "projects", "routing", "settings", "web", "formats", "filesnapshots",
 				"secrets", "findings" })
 @NullMarked
 package com.deblox.dockermod.features.compose;

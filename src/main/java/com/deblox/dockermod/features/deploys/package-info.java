@@ -15,7 +15,7 @@
 		allowedDependencies = { "bytes", "capacity", "client", "compose", "engine", "formats", "index", "labels",
 				"linux", "membership", "networks", "observability", "projectfiles", "projects", "provisioning",
 				"recreation", "replication", "rest", "rights", "routing", "security", "tasks", "traffic", "updates",
-				"web", "holds", "limits", "docker", "helpers", "snapshots", "secrets", "problems", "placement",
+				"web", "holds", "limits", "docker", "helpers", "filesnapshots", "secrets", "problems", "placement",
 				"images", "discovery", "logs", "losses", "settings" })
 @NullMarked
 package com.deblox.dockermod.features.deploys;

@@ -95,11 +95,12 @@ class IngressController {
 		return this.sites.domains()
 			.stream()
 			.filter((domain) -> this.store.dependsOn(domain, own))
-			.map((domain) -> new Dependent(domain, own.names().getFirst(), Optional
-				.ofNullable(this.store.attempt(domain))
-				.map(IngressEntry.Attempt::problem)
-				.map(IngressProblem::reason)
-				.orElse(SiteCertificate.isAutomatic(domain) ? null : "no HTTP challenge gets a certificate for a wildcard")));
+			.map((domain) -> new Dependent(domain, own.names().getFirst(),
+					Optional.ofNullable(this.store.attempt(domain))
+						.map(IngressEntry.Attempt::problem)
+						.map(IngressProblem::reason)
+						.orElse(SiteCertificate.isAutomatic(domain) ? null
+								: "no HTTP challenge gets a certificate for a wildcard")));
 	}
 
 	private Host describe(NodeName host, List<Finding> firewalls) {

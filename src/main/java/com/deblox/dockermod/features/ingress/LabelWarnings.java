@@ -55,8 +55,8 @@ public final class LabelWarnings implements EngineFilter {
 			if (!spec.label(Labels.DOMAIN).isBlank()) {
 				DomainLabels.parse(DomainLabels.select(spec.labels()), null);
 				LostProtections protections = new LostProtections(stored);
-protections.findWeakerRoutes(spec.labels()).forEach(warnings::add);
-protections.findBypasses(spec.labels()).forEach(warnings::add);
+				protections.findWeakerRoutes(spec.labels()).forEach(warnings::add);
+				protections.findBypasses(spec.labels()).forEach(warnings::add);
 				ForeignLabels.findLostProtection(spec.labels(), stored)
 					.ifPresent((lost) -> warnings.add("The container has a domain, and " + lost.getMessage() + "."));
 			}

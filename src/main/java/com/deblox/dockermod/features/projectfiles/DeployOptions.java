@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 

@@ -21,9 +21,9 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.files.HostFolders;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.FolderPlan.Verdict;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /**
  * Reads a project's folder on this host for a {@link FolderPlan}, and carries it out. The

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
 
 /**
  * One version of a project's files: its texts, and the options among them, which name its

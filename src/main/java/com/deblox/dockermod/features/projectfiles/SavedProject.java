@@ -6,7 +6,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,9 +25,9 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.files.HostFolders;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.secrets.SecretStore;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /**
  * Writes mounted files into the volumes of this host. Thread-safe.

@@ -14,8 +14,8 @@
  */
 @ApplicationModule(id = "projectfiles",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "index", "labels", "linux",
-				"membership", "replication", "routing", "settings", "web", "helpers", "snapshots", "secrets", "tasks",
-				"projects" })
+				"membership", "replication", "routing", "settings", "web", "helpers", "filesnapshots", "secrets",
+				"tasks", "projects" })
 @NullMarked
 package com.deblox.dockermod.features.projectfiles;
 

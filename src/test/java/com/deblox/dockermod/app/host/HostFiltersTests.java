@@ -39,7 +39,7 @@ class HostFiltersTests {
 			"GET, host/invented, RightsFilter", "POST, host/lease/renew, LeaseFilter RightsFilter",
 			"GET, host/members, MemberViews RightsFilter", "POST, host/restarts/adopt, RightsFilter FailoverFilter",
 			"GET, invented, RightsFilter", "GET, audit/records, AuditFilter RightsFilter",
-			"GET, host/history, HistoryFilter RightsFilter",
+			"GET, host/history, ChartsFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })
 	void requestPassesTheFiltersThatConcernItsOperation(String method, String path, String passed) {

@@ -16,9 +16,9 @@ import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.HostTree;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /**
  * Snapshots, and a helper that swaps paths in the folder of a {@link DeployHost} in the

@@ -45,13 +45,13 @@ import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
+import com.deblox.dockermod.features.filesnapshots.SnapshotProperties;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
-import com.deblox.dockermod.features.snapshots.SnapshotProperties;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
 

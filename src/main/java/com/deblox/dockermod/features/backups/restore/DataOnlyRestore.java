@@ -20,9 +20,9 @@ import com.deblox.dockermod.features.backups.unpacked.FolderFiller;
 import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
 import com.deblox.dockermod.features.deploys.extensions.ProjectChanges;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /** Creates the volumes and folders of a backup on this host, and starts nothing. */
 public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snapshots snapshots, Holds holds,

@@ -16,8 +16,8 @@ import com.deblox.dockermod.features.backups.plan.StartFacts;
 import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,8 +10,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import com.deblox.dockermod.features.backups.plan.RestoreRequest;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -14,15 +14,15 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.SnapshotProperties;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
-import com.deblox.dockermod.features.snapshots.SnapshotProperties;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /**
  * Checks the snapshots of a deploy before anything changes.

@@ -30,6 +30,8 @@ import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.filesnapshots.SnapshotId;
+import com.deblox.dockermod.features.filesnapshots.Snapshots;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EditScript;
 import com.deblox.dockermod.features.projectfiles.FailedChange;
@@ -44,8 +46,6 @@ import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
-import com.deblox.dockermod.features.snapshots.SnapshotId;
-import com.deblox.dockermod.features.snapshots.Snapshots;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -327,8 +327,8 @@ public final class LocalReplicas {
 	 * @param addresses its own addresses, to which no route may lead
 	 * @param lastPort the last route port that it has given out
 	 */
-	public record Snapshot(List<Replica> replicas, List<IngressProblem> problems, Set<String> overlays, Set<String> addresses,
-			int lastPort) {
+	public record Snapshot(List<Replica> replicas, List<IngressProblem> problems, Set<String> overlays,
+			Set<String> addresses, int lastPort) {
 	}
 
 	private record Claimant(String owner, String project, SiteAddress site) {

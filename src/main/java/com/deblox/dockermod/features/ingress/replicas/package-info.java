@@ -1,5 +1,6 @@
 /**
- * The part of each host: it reports its containers that ask for a domain, and gives each a route port.
+ * The part of each host: it reports its containers that ask for a domain, and gives each
+ * a route port.
  */
 @NullMarked
 package com.deblox.dockermod.features.ingress.replicas;

@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
  * @param mistake what is wrong with the labels, if anything
  * @param named the addresses that can be read, also if there is a mistake
  */
-public record DomainLabels(String owner, List<Route> routes, @Nullable IngressException mistake, List<SiteAddress> named) {
+public record DomainLabels(String owner, List<Route> routes, @Nullable IngressException mistake,
+		List<SiteAddress> named) {
 
 	public static final DomainLabels NONE = new DomainLabels("", List.of(), null, List.of());
 

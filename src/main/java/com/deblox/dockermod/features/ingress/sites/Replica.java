@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param options {@code null} if its node knows none
  * @param retired whether a deploy is about to remove it
  */
-public record Replica(String id, String node, String owner, String project, String service, SiteAddress site, long claimed,
-		@Nullable Endpoint endpoint, boolean ready, @Nullable Guard guard, @Nullable Options options,
+public record Replica(String id, String node, String owner, String project, String service, SiteAddress site,
+		long claimed, @Nullable Endpoint endpoint, boolean ready, @Nullable Guard guard, @Nullable Options options,
 		@Nullable Boolean retired) {
 
 	public String scheme() {
@@ -112,8 +112,8 @@ public record Replica(String id, String node, String owner, String project, Stri
 	 *
 	 * @param overlay the id of the network if it spans hosts, or else an empty string
 	 * @param port the port to which the proxies connect
-	 * @param containerPort the port of the application if {@code port} is a
-	 * route port, or else {@code null}
+	 * @param containerPort the port of the application if {@code port} is a route port,
+	 * or else {@code null}
 	 */
 	public record Endpoint(String network, String overlay, String address, int port, @Nullable Integer containerPort) {
 

@@ -234,6 +234,7 @@ public record SiteCertificate(String source, List<String> names, long begin, lon
 	public String toString() {
 		return "SiteCertificate" + this.names;
 	}
+
 	/** Whether the nodes can get a certificate for a domain from its label alone. */
 	public static boolean isAutomatic(String domain) {
 		return !SiteAddress.isWildcard(domain) || isPrivate(domain);

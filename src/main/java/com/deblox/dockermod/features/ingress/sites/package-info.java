@@ -1,5 +1,6 @@
 /**
- * What a site is: its address, its replicas, its middlewares and its certificate, and the labels that ask for it. Nothing here calls a daemon or another node.
+ * What a site is: its address, its replicas, its middlewares and its certificate, and the
+ * labels that ask for it. Nothing here calls a daemon or another node.
  */
 @NullMarked
 package com.deblox.dockermod.features.ingress.sites;

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param host the name of an ingress host
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record IngressEntry(String key, long changed, @Nullable String host, @Nullable Account account, @Nullable Report report,
-		@Nullable SiteCertificate certificate, @Nullable Attempt attempt, @Nullable Grant grant,
-		@Nullable Middleware middleware, @Nullable TrustedProxies trusted,
+public record IngressEntry(String key, long changed, @Nullable String host, @Nullable Account account,
+		@Nullable Report report, @Nullable SiteCertificate certificate, @Nullable Attempt attempt,
+		@Nullable Grant grant, @Nullable Middleware middleware, @Nullable TrustedProxies trusted,
 		@Nullable DnsOrder order) implements DurableMap.Value {
 
 	static IngressEntry of(String key, @Nullable Object value) {
