@@ -14,6 +14,11 @@
  * Copies are compared by version and not by hashes, because two versions of DockerMod see
  * different fields, and would never agree. Sending all changes through the oldest member
  * would save messages, but would stop the index of all nodes while that member hangs.
+ * <p>
+ * A durable map has no owner for a key, so times order its values, and only the map
+ * computes them. It never undoes a change that the disk refuses, because the other nodes
+ * may have stored it. Each value declares whether that is an error, and not each map,
+ * because one map has both settings and what the nodes can find out again.
  */
 @ApplicationModule(id = "replication",
 		allowedDependencies = { "membership", "security", "bytes", "engine", "storage", "tasks" })

@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.backups;
 import java.time.Clock;
 import java.time.Duration;
 
-import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
@@ -54,7 +53,7 @@ class BackupsConfiguration {
 
 	@Bean
 	BackupRecords backupRecords(DurableMaps maps, BackupSubjects subjects, BackupProperties properties, Clock clock) {
-		return new BackupRecords(maps.openBackedUp("backups", BackupRecord.class, BackupSubject.CLUSTER.key()::equals),
+		return new BackupRecords(maps.openBackedUp("backups", BackupRecord.class, BackupRecords::outlivesHosts),
 				subjects, properties.maxAge(), clock);
 	}
 

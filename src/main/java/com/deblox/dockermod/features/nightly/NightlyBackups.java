@@ -48,13 +48,13 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		if (known != null && known.expected() == expected) {
 			return;
 		}
-		this.records.write(BackupSubject.CLUSTER, (last) -> {
-			BackupRecord.Nightly before = Objects.requireNonNullElseGet(last.nightly(),
-					() -> new BackupRecord.Nightly(randomId(), expected, List.of(), Map.of(), null));
-			return last.withoutError()
-				.with(new BackupRecord.Nightly(before.cluster(), expected, before.copies(), before.successors(),
-						before.recovery()));
-		});
+		cluster().write((last) -> last.withoutError()
+			.with(Objects.requireNonNullElseGet(last.nightly(), () -> BackupRecord.Nightly.blank(randomId()))
+				.expecting(expected)));
+	}
+
+	private ClusterRecord cluster() {
+		return new ClusterRecord(this.records, this.nodes);
 	}
 
 	private static String randomId() {
@@ -76,8 +76,7 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	}
 
 	private void changeCopies(UnaryOperator<Stream<BackupRecord.Copy>> change) {
-		change((before) -> new BackupRecord.Nightly(before.cluster(), before.expected(),
-				change.apply(before.copies().stream()).toList(), before.successors(), before.recovery()));
+		cluster().amend(nightly((before) -> before.withCopies(change.apply(before.copies().stream()).toList())));
 	}
 
 	/** A node also gets the names that its predecessor had got in an earlier restore. */
@@ -87,19 +86,18 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		if (clusterId().isEmpty()) {
 			expect(false);
 		}
-		change((before) -> {
+		cluster().decide(nightly((before) -> {
 			Map<String, String> all = new TreeMap<>(before.successors());
 			all.replaceAll((former, node) -> added.getOrDefault(node, node));
 			all.putAll(added);
 			all.entrySet().removeIf((one) -> one.getKey().equals(one.getValue()));
-			return new BackupRecord.Nightly(before.cluster(), before.expected(), before.copies(), all,
-					before.recovery());
-		});
+			return before.withSuccessors(all);
+		}));
 	}
 
 	@Override
 	public Map<String, String> successors() {
-		BackupRecord.Nightly nightly = this.records.get(BackupSubject.CLUSTER).nightly();
+		BackupRecord.Nightly nightly = cluster().get().nightly();
 		if (nightly == null || nightly.successors().isEmpty()) {
 			return Map.of();
 		}
@@ -109,36 +107,39 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 	}
 
 	BackupRecord.Recovery recovery() {
-		BackupRecord.Nightly nightly = this.records.get(BackupSubject.CLUSTER).nightly();
+		BackupRecord.Nightly nightly = cluster().get().nightly();
 		return (nightly != null && nightly.recovery() != null) ? nightly.recovery()
 				: new BackupRecord.Recovery("", List.of());
 	}
 
 	void await(String at, List<BackupSubject> subjects) {
-		change((before) -> new BackupRecord.Nightly(before.cluster(), before.expected(), before.copies(),
-				before.successors(), new BackupRecord.Recovery(at, subjects)));
+		cluster().decide(awaiting(at, subjects));
 	}
 
-	private void change(UnaryOperator<BackupRecord.Nightly> change) {
-		this.records.amend(BackupSubject.CLUSTER, (last) -> {
+	private static UnaryOperator<BackupRecord> awaiting(String at, List<BackupSubject> subjects) {
+		return nightly((before) -> before.withRecovery(new BackupRecord.Recovery(at, subjects)));
+	}
+
+	private static UnaryOperator<BackupRecord> nightly(UnaryOperator<BackupRecord.Nightly> change) {
+		return (last) -> {
 			if (last.nightly() == null) {
 				throw new EngineException(ErrorCode.CONFLICT, null,
 						"The cluster has no nightly backup: run 'dockermod backups setup' first");
 			}
 			return last.with(change.apply(last.nightly()));
-		});
+		};
 	}
 
 	/**
 	 * A night exports the cluster before it ends, so with the result of the night before.
 	 */
 	void forgetImportedFailure() {
-		this.records.amend(BackupSubject.CLUSTER, BackupRecord::withoutError);
+		cluster().amend(BackupRecord::withoutError);
 	}
 
 	void ended(String error) {
 		if (!clusterId().isEmpty()) {
-			this.records.write(BackupSubject.CLUSTER, (last) -> last.ended(this.clock.millis(), error, null));
+			cluster().write((last) -> last.ended(this.clock.millis(), error, null));
 		}
 	}
 
@@ -146,7 +147,8 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		this.records.noteRestore(subject, worked, error, untried);
 		BackupRecord.Recovery recovery = recovery();
 		if (worked && recovery.awaited().contains(subject)) {
-			await(recovery.at(), recovery.awaited().stream().filter((one) -> !one.equals(subject)).toList());
+			cluster().amend(awaiting(recovery.at(),
+					recovery.awaited().stream().filter((one) -> !one.equals(subject)).toList()));
 		}
 	}
 

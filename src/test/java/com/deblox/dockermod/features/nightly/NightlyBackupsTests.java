@@ -28,6 +28,9 @@ class NightlyBackupsTests {
 
 	private final MemoryMap<BackupRecord> here = new MemoryMap<>();
 
+	/** The other side of a split. */
+	private final MemoryMap<BackupRecord> there = new MemoryMap<>();
+
 	private final Nodes nodes = mock();
 
 	@Test
@@ -81,6 +84,41 @@ class NightlyBackupsTests {
 	}
 
 	@Test
+	void nightThatEndsInASplitErasesNoSuccessorAndNoAwaitedRestore() {
+		at(0).expect(true);
+		at(0).addSuccessors(Map.of("first", "second", "back", "second"));
+		merge();
+		at(1).addSuccessors(Map.of("first", "third", "back", "back", "lost", "third"));
+		at(1).await("now", List.of(SHOP));
+		on(this.there, 2).ended("no storage");
+		merge();
+		assertThat(at(3).successors()).isEqualTo(Map.of("first", "third", "lost", "third"));
+		assertThat(at(3).recovery().awaited()).containsExactly(SHOP);
+		assertThat(at(3).problems()).extracting(Problem::output).containsExactly("no storage");
+	}
+
+	@Test
+	void nightThatEndsInASplitDoesNotAwaitAFinishedRestoreAgain() {
+		at(0).expect(true);
+		at(0).await("now", List.of(SHOP));
+		merge();
+		at(1).restored(SHOP, true, "", "");
+		on(this.there, 2).ended("");
+		merge();
+		assertThat(at(3).recovery().awaited()).isEmpty();
+	}
+
+	@Test
+	void bothSidesOfASplitKeepTheirSuccessors() {
+		at(0).expect(true);
+		merge();
+		at(1).addSuccessors(Map.of("first", "a"));
+		on(this.there, 2).addSuccessors(Map.of("second", "b"));
+		merge();
+		assertThat(at(3).successors()).isEqualTo(Map.of("first", "a", "second", "b"));
+	}
+
+	@Test
 	void onlyANightChangesTheTimeOfTheLastNight() {
 		at(0).expect(true);
 		at(1).ended("no storage");
@@ -88,6 +126,70 @@ class NightlyBackupsTests {
 		at(2).await("now", List.of(SHOP));
 		assertThat(at(2).records().get(BackupSubject.CLUSTER).changed())
 			.isEqualTo(Released.CLOCK.millis() + Duration.ofHours(1).toMillis() + 2);
+	}
+
+	@Test
+	void recordOfTheReleaseIsTakenOverWithoutOutrankingTheOtherSide() {
+		writeAsRelease(0, Map.of("first", "second", "kept", "second"), List.of(SHOP));
+		merge();
+		at(1).addSuccessors(Map.of("first", "third"));
+		at(1).restored(SHOP, true, "", "");
+		on(this.there, 2).ended("");
+		merge();
+		assertThat(at(3).successors()).isEqualTo(Map.of("first", "third", "kept", "second"));
+		assertThat(at(3).recovery().awaited()).isEmpty();
+	}
+
+	@Test
+	void changesOfANodeOfTheReleaseCountAlsoAfterTheNextNight() {
+		at(0).addSuccessors(Map.of("first", "second", "back", "second"));
+		at(0).await("now", List.of(SHOP));
+		given(this.nodes.up()).willReturn(List.of(new NodeName("back")));
+		writeAsRelease(1, Map.of("first", "third", "added", "third"), List.of());
+		for (int hour : List.of(2, 3)) {
+			assertThat(at(hour).successors()).isEqualTo(Map.of("first", "third", "added", "third"));
+			assertThat(at(hour).recovery().awaited()).isEmpty();
+			at(hour).ended("");
+			given(this.nodes.up()).willReturn(List.of());
+		}
+	}
+
+	@Test
+	void nightOfANodeOfTheReleaseInASplitErasesNoNewSuccessor() {
+		at(0).addSuccessors(Map.of("first", "second"));
+		writeAsRelease(1, Map.of(), List.of());
+		assertThat(at(2).successors()).isEqualTo(Map.of("first", "second"));
+	}
+
+	@Test
+	void recordOfTheClusterAloneHasAllForANodeOfTheRelease() {
+		at(0).addSuccessors(Map.of("first", "second"));
+		at(0).await("now", List.of(SHOP));
+		this.there.receive(at(0).records().get(BackupSubject.CLUSTER));
+		assertThat(on(this.there, 1).successors()).isEqualTo(Map.of("first", "second"));
+		assertThat(on(this.there, 1).recovery().awaited()).containsExactly(SHOP);
+	}
+
+	@Test
+	void separateRecordsAreBackedUpAndNeitherShownNorRemoved() {
+		at(0).addSuccessors(Map.of("first", "second"));
+		at(0).await("now", List.of(SHOP));
+		BackupRecords later = at(24 * 365).records();
+		this.here.tidy();
+		assertThat(this.here.map.copy().all().keySet()).hasSize(3).allMatch(BackupRecords::outlivesHosts);
+		assertThat(List.of(later.problems(), later.setups(), later.restored())).allMatch(List::isEmpty);
+	}
+
+	/** Such a node has only the record of the cluster, and drops unknown fields. */
+	private void writeAsRelease(int hour, Map<String, String> successors, List<BackupSubject> awaited) {
+		at(hour).records()
+			.write(BackupSubject.CLUSTER, (last) -> last.with(new BackupRecord.Nightly("id", true, List.of(),
+					successors, new BackupRecord.Recovery("now", awaited), null)));
+	}
+
+	private void merge() {
+		this.here.map.copy().all().values().forEach(this.there::receive);
+		this.there.map.copy().all().values().forEach(this.here::receive);
 	}
 
 	private NightlyBackups at(int hour) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param error why the last backup is not complete, or an empty string
  * @param daemon the id of a daemon that has containers of the project, or {@code null}
  * after their removal
- * @param nightly only in the record of {@link BackupSubject#CLUSTER}
+ * @param nightly only in the records of the kind of {@link BackupSubject#CLUSTER}
  * @param setup only in the record of a host that makes backups, which older nodes pass on
  * unread
  */
@@ -90,9 +90,32 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * @param successors the node that has taken the place of each host in a restore of
 	 * the cluster
 	 * @param recovery the last restore of the cluster
+	 * @param separate whether the successors and the recovery are only copies of records
+	 * of their own
 	 */
 	public record Nightly(String cluster, boolean expected, List<Copy> copies, Map<String, String> successors,
-			@Nullable Recovery recovery) {
+			@Nullable Recovery recovery, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean separate) {
+
+		public static Nightly blank(String cluster) {
+			return new Nightly(cluster, false, List.of(), Map.of(), null, true);
+		}
+
+		public Nightly expecting(boolean expected) {
+			return new Nightly(this.cluster, expected, this.copies, this.successors, this.recovery, true);
+		}
+
+		public Nightly withCopies(List<Copy> copies) {
+			return new Nightly(this.cluster, this.expected, copies, this.successors, this.recovery, true);
+		}
+
+		public Nightly withSuccessors(Map<String, String> successors) {
+			return new Nightly(this.cluster, this.expected, this.copies, successors, this.recovery, true);
+		}
+
+		public Nightly withRecovery(@Nullable Recovery recovery) {
+			return new Nightly(this.cluster, this.expected, this.copies, this.successors, recovery, true);
+		}
+
 	}
 
 	/**

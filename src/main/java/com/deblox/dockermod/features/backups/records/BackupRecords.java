@@ -68,6 +68,11 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 				&& subjects.find(last.subject()).isEmpty());
 	}
 
+	/** Whether an entry is in the backup of the cluster. */
+	public static boolean outlivesHosts(String key) {
+		return key.startsWith(BackupSubject.CLUSTER.kind() + "/");
+	}
+
 	/**
 	 * Records the end of a backup. It does not throw, because the archive matters more.
 	 * @param error why it is not complete, or an empty string
