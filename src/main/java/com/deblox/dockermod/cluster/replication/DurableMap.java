@@ -72,9 +72,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 	/** The keys whose values the file lacks. */
 	private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
 
-	/**
-	 * The keys whose values have come from other nodes, and not from this node's disk.
-	 */
+	/** The keys whose values have come from other nodes, and not from the disk. */
 	private final Set<String> received = ConcurrentHashMap.newKeySet();
 
 	private final AtomicBoolean isSavePending = new AtomicBoolean();
@@ -151,9 +149,8 @@ public final class DurableMap<V extends DurableMap.Value> {
 	}
 
 	/**
-	 * Replaces only a value that the caller has seen, and loses against any new fact
-	 * since then. It adds a millisecond, so the time of that value still says when it
-	 * happened.
+	 * Replaces a value that the caller has seen, and loses against any new fact since
+	 * then. It adds only a millisecond, so the time still says when that value was new.
 	 */
 	public void amend(V seen, V next) {
 		storeAt(next, seen.changed() + 1);
@@ -277,10 +274,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 		}
 	}
 
-	/**
-	 * Changes that come during a write share the next one.
-	 * @return whether the file has all values
-	 */
+	/** Returns whether the file has all values. Changes meanwhile share one write. */
 	synchronized boolean save() {
 		this.isSavePending.set(false);
 		Map<String, String> changed = new HashMap<>();
@@ -377,9 +371,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 		return this.map;
 	}
 
-	/**
-	 * Whether this node knows all values of its file. With a wrong secret, it does not.
-	 */
+	/** Whether this node knows all values of its file, unlike with a wrong secret. */
 	public boolean isOpened() {
 		return this.file.isOpened();
 	}
