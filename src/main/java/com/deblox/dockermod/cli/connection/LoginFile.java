@@ -76,8 +76,9 @@ public final class LoginFile {
 				.toList();
 		}
 		catch (IOException | JacksonException | DateTimeException | InvalidPathException | CommandException ex) {
+			// the cause would quote a token
 			throw new CommandException(ExitStatus.FAILED,
-					this.file + " holds no sign-in that this user can read: delete it, and run 'dockermod login'", ex);
+					this.file + " holds no sign-in that this user can read: delete it, and run 'dockermod login'");
 		}
 	}
 

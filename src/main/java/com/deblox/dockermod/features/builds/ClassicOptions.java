@@ -122,8 +122,9 @@ record ClassicOptions(EngineRequest request) {
 			return JsonMapper.shared().readTree(text);
 		}
 		catch (JacksonException ex) {
+			// the cause would quote a build argument
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
-					"The parameter " + name + " is not JSON: use an object of texts", ex);
+					"The parameter " + name + " is not JSON: use an object of texts");
 		}
 	}
 
