@@ -160,6 +160,13 @@
 			<groupId>com.github.docker-java</groupId>
 			<artifactId>docker-java-transport-httpclient5</artifactId>
 			<version>${docker-java.version}</version>
+			<exclusions>
+				<!-- only for Windows' pipes, and for unix sockets before Java 16 -->
+				<exclusion>
+					<groupId>net.java.dev.jna</groupId>
+					<artifactId>jna</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<!-- the builds of users: HTTP/2 on hijacked streams. Only the codec, without TLS, compression and name lookups -->
 		<dependency>
@@ -494,6 +501,10 @@
 			<plugin>
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>
+				<configuration>
+					<!-- the jar would also get what only the compiler needs -->
+					<excludeGroupIds>org.immutables</excludeGroupIds>
+				</configuration>
 				<executions>
 					<execution>
 						<goals>
