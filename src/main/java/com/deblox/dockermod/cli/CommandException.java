@@ -36,11 +36,6 @@ public final class CommandException extends RuntimeException {
 		return this.httpStatus == 401 || this.httpStatus == 403;
 	}
 
-	/** Whether the node has answered as it does for an unknown path or method. */
-	public boolean mayBeUnknownRoute() {
-		return this.httpStatus == 404 || this.httpStatus == 405;
-	}
-
 	/** Whether the node says that it cannot do such a thing at all. */
 	public boolean isUnsupported() {
 		return this.httpStatus == 501;

@@ -42,6 +42,7 @@ class DryRunTests {
 				"containers": [{"name": "shop-web-1", "dockerInstance": "node1"}]}]}""")
 		.json("/images/a:2/json", "{}")
 		.json("/cluster/ingress", "{}")
+		.json("/cluster/losses", "{\"parts\": []}")
 		.json("/cluster/domains", "{\"grants\": [{\"name\": \"b.test\", \"owner\": \"@dev\"}]}")
 		.json("/cluster/nodes/node1/drain/preview", "{\"moves\": [{\"project\": \"shop\", \"from\": \"node1\"}]}");
 
@@ -158,18 +159,6 @@ class DryRunTests {
 		this.node.error(path, 409, "{\"error\": \"The node has a reason\"}");
 		assertThat(CommandResult.with(env, false, words)).extracting(CommandResult::status, CommandResult::err)
 			.containsExactly(1, "The node has a reason\n");
-
-		String template = path.replaceAll("shop|node1", "{name}");
-		this.node.routes("\"" + template + "\": {\"post\": {}}").error(path, 404, "{\"error\": \"No such thing\"}");
-		assertThat(CommandResult.with(env, false, words).err()).isEqualTo("No such thing\n");
-
-		for (int status : List.of(404, 405)) {
-			this.node.routes((status == 404) ? "" : "\"" + template + "\": {\"delete\": {}}")
-				.error(path, status, "{\"error\": \"Any words\"}");
-			CommandResult refused = CommandResult.with(env, false, words);
-			assertThat(refused.status()).isOne();
-			assertThat(refused.err()).contains(this.node.url() + " has an older version");
-		}
 		assertThat(this.node.requests)
 			.allMatch((request) -> request.startsWith("GET ") || request.startsWith("POST " + path));
 	}
@@ -222,31 +211,16 @@ class DryRunTests {
 	}
 
 	@Test
-	void restoreAsksANodeThatKnowsItsDryRunOrElseReadsTheArchive() throws IOException {
+	void restoreSendsTheArchiveForTheNodesDryRun() throws IOException {
 		String manifest = "{\"format\": 1, \"volumes\": [{\"Name\": \"a\"}, {\"Name\": \"b\"}], \"folders\": [\"/srv\"]}";
 		Path archive = Files.writeString(this.folder.resolve("backup.tar"),
 				block("manifest.json") + block(manifest) + block("") + block(""));
-		this.node.json("/openapi", "{}");
-		this.node.json("/volumes", "{\"Volumes\": [{\"Name\": \"b\"}]}");
-		assertThat(run("backups restore --dry-run " + archive).err()).startsWith("The volume b exists");
-		CommandResult older = run("backups restore --dry-run --folders --leave b " + archive);
-		assertThat(older.status()).isZero();
-		assertThat(older.lines()).containsExactly("node1 would get these volumes: a",
-				"node1 would get these folders: /srv");
-		assertThat(older.err()).contains("only the restore itself checks");
-		assertThat(run("backups restore --dry-run --replace " + archive).err()).contains("lacks --replace");
-		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
-		this.node.json("/openapi", Files.readString(Path.of("src/main/resources/openapi.json")));
-		this.node.json("/cluster/backups/restore", "{\"dockerInstance\": \"node1\", \"volumes\": [\"a\"]}");
+		this.node.json("/cluster/backups/restore",
+				"""
+						{"dockerInstance": "node1", "volumes": ["a"], "hosts": [{"dockerInstance": "node1", "volumes": ["a"]}]}""");
 		assertThat(run("backups restore --dry-run --leave b " + archive).lines())
 			.containsExactly("node1 would get these volumes: a");
 		assertThat(this.node.requests).endsWith("POST /cluster/backups/restore?dryRun=true&leave=b");
-		// a node gives this answer only after the whole archive
-		this.node.on("/cluster/backups/restore", (exchange) -> {
-			exchange.getRequestBody().readAllBytes();
-			FakeNode.answer(exchange, 200, "{\"checked\": false}");
-		});
-		assertThat(run("backups restore --dry-run " + archive + " node1").err()).startsWith("The volume b exists");
 	}
 
 	private static String block(String text) {

@@ -95,13 +95,14 @@ public final class FakeNode implements AutoCloseable {
 	}
 
 	private void handle(HttpExchange exchange) throws IOException {
-		// each change first asks for the name of the cluster, which only some tests
-		// prepare
-		if (!exchange.getRequestURI().getPath().equals(AUTHORITY) || this.handlers.containsKey(AUTHORITY)) {
+		// each change first asks for the name of the cluster, and a 404 makes the command
+		// ask for the routes. Only some tests prepare those
+		String path = exchange.getRequestURI().getPath();
+		if (!List.of(AUTHORITY, "/openapi").contains(path) || this.handlers.containsKey(path)) {
 			this.requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
 			this.headers.add(Map.copyOf(exchange.getRequestHeaders()));
 		}
-		Handler handler = this.handlers.getOrDefault(exchange.getRequestURI().getPath(),
+		Handler handler = this.handlers.getOrDefault(path,
 				(other) -> answer(other, 404, "{\"error\": \"Nothing is here\", \"statusCode\": 404}"));
 		try (exchange) {
 			handler.handle(exchange);

@@ -247,17 +247,17 @@ class PersonalAccessTests {
 	}
 
 	@Test
-	void contextWhenNodeIsOlderHasTokenAndWarns() throws IOException {
+	void contextWhenNodeHasNoSecretHasTokenAndWarns() throws IOException {
 		String token = issue("dave");
 		Path folder = Files.createDirectories(home.resolve("bin"));
 		Files.createSymbolicLink(folder.resolve("docker"), Path.of("/bin/true"));
-		try (FakeNode older = new FakeNode().error("/cluster/authority", 401, "{}")) {
+		try (FakeNode alone = new FakeNode().error("/cluster/authority", 409, "{}")) {
 			CommandResult result = CommandResult.with(
-					Map.of("DOCKERMOD_NODE", older.url(), "DOCKERMOD_TOKEN", token, "PATH", folder.toString()), false,
+					Map.of("DOCKERMOD_NODE", alone.url(), "DOCKERMOD_TOKEN", token, "PATH", folder.toString()), false,
 					"context", "--docker-config", folder.toString());
-			assertThat(result.err()).contains("older version", "sends the token in plain text");
+			assertThat(result.err()).contains("issues no certificates", "sends the token in plain text");
 			assertThat(folder.resolve("config.json")).content().contains(token);
-			assertThat(older.headers).noneMatch((headers) -> headers.containsKey("Authorization"));
+			assertThat(alone.headers).noneMatch((headers) -> headers.containsKey("Authorization"));
 		}
 	}
 

@@ -25,14 +25,11 @@ public final class IntendedCluster {
 	/**
 	 * Returns why a cluster must refuse a project, or {@code null} if it need not.
 	 * @param intended a name, a list of names, or a missing node
-	 * @param cluster the name of the cluster, which is empty if its node does not tell
+	 * @param cluster the name of the cluster
 	 */
 	public static @Nullable String refusal(JsonNode intended, String cluster) {
 		if (intended.isMissingNode()) {
 			return null;
-		}
-		if (cluster.isEmpty()) {
-			return "The node has an older version of DockerMod, which cannot check x-dockermod.cluster: upgrade it first";
 		}
 		List<String> names = (intended.isArray() ? intended.valueStream() : Stream.of(intended))
 			.map((name) -> name.asString(""))

@@ -119,9 +119,7 @@ public final class AuditCommand implements Callable<Integer> {
 	}
 
 	private JsonNode readPage(DockerPath path) {
-		JsonNode page = this.parent.node()
-			.exchangeIfKnown("GET", path, null, TIMEOUT,
-					"cannot search the audit: ask another node, or upgrade this one");
+		JsonNode page = this.parent.node().exchange("GET", path, null, TIMEOUT);
 		if (!page.path("records").isArray()) {
 			throw this.parent.node().notDockerMod(null);
 		}

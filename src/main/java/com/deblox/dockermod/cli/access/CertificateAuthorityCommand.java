@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.ClusterTrust;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -14,7 +13,6 @@ import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.SignedTokens;
 import picocli.CommandLine.Command;
-import tools.jackson.databind.JsonNode;
 
 /**
  * {@code dockermod certificates cluster-ca}: prints the certificate of the cluster's
@@ -42,7 +40,8 @@ public final class CertificateAuthorityCommand implements Callable<Integer> {
 		try (NodeClient node = address.isSocket() ? this.parent.node()
 				: new NodeClient(address, this.parent.options.dialer(this.parent.environment(), token), null,
 						this.parent.options.closedSocket(this.parent.environment()))) {
-			List<X509Certificate> authorities = ClusterTrust.authoritiesIn(ask(node), token, address);
+			List<X509Certificate> authorities = ClusterTrust
+				.authoritiesIn(node.get(DockerPath.of("cluster", "authority")), token, address);
 			this.parent.out().printNow(Pem.of(authorities).strip());
 		}
 		if (address.isExposed() && (token == null || SignedTokens.authorityIn(token) == null)) {
@@ -51,17 +50,6 @@ public final class CertificateAuthorityCommand implements Callable<Integer> {
 						+ "run this command on a node's host, or with a personal token.");
 		}
 		return ExitStatus.SUCCESS;
-	}
-
-	private static JsonNode ask(NodeClient node) {
-		try {
-			return node.get(DockerPath.of("cluster", "authority"));
-		}
-		catch (CommandException ex) {
-			throw !ex.isAboutRights() ? ex : new CommandException(ExitStatus.FAILED, "The node at " + node.address()
-					+ " shows no certificate authority, perhaps because it has an older version: name another with --node",
-					ex);
-		}
 	}
 
 }

@@ -51,11 +51,6 @@ public final class DownloadCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.NO_NODE,
 					"The download broke off (" + ex.getMessage() + "), so the file is incomplete: try again", ex);
 		}
-		catch (CommandException ex) {
-			throw !node.lacksRoute("GET", path, ex) ? ex
-					: new CommandException(ExitStatus.FAILED, "The node at " + node.address()
-							+ " has an older version of DockerMod, which hands out no command: upgrade it first", ex);
-		}
 	}
 
 }

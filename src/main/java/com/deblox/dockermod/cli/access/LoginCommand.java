@@ -110,7 +110,7 @@ public final class LoginCommand implements Callable<Integer> {
 		try (NodeClient client = new NodeClient(node, node.dialer(cacert), null);
 				LoopbackRedirect redirect = new LoopbackRedirect(this.port)) {
 			// neither the node nor the provider stores anything for this step
-			begin(client, "browser", Map.of("redirect", redirect.address()));
+			step(client, "browser", Map.of("redirect", redirect.address()));
 		}
 		this.parent.out()
 			.printNow(((former != null) ? "You would renew your sign-in at " : "You would sign in at ") + node
@@ -184,7 +184,7 @@ public final class LoginCommand implements Callable<Integer> {
 				.printNow("This command reaches no port with TLS at " + client.address()
 						+ ", so your token will travel in plain text.");
 		}
-		JsonNode device = (this.browser || this.port != 0) ? CliJson.read("{}") : begin(client, "device", Map.of());
+		JsonNode device = (this.browser || this.port != 0) ? CliJson.read("{}") : step(client, "device", Map.of());
 		JsonNode answer = device.has("flow") ? onDevice(client, device) : null;
 		return (answer != null) ? answer : inBrowser(client);
 	}
@@ -228,25 +228,12 @@ public final class LoginCommand implements Callable<Integer> {
 
 	private JsonNode inBrowser(NodeClient client) {
 		try (LoopbackRedirect redirect = new LoopbackRedirect(this.port)) {
-			JsonNode begun = begin(client, "browser", Map.of("redirect", redirect.address()));
+			JsonNode begun = step(client, "browser", Map.of("redirect", redirect.address()));
 			String state = begun.path("state").asString("");
 			redirect.expect(state);
 			show("Open this address in a browser on this machine:", begun);
 			return step(client, "code",
 					Map.of("flow", begun.path("flow").asString(""), "state", state, "code", redirect.awaitCode(TIME)));
-		}
-	}
-
-	private static JsonNode begin(NodeClient client, String step, Map<String, String> fields) {
-		try {
-			return step(client, step, fields);
-		}
-		catch (CommandException ex) {
-			throw !ex.isAboutRights() ? ex
-					: new CommandException(ExitStatus.FAILED,
-							"The node at " + client.address()
-									+ " offers no sign-in: ask an administrator for a token, or to upgrade the node",
-							ex);
 		}
 	}
 

@@ -9,7 +9,6 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Table;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +82,7 @@ public final class RegistryCommand implements Runnable {
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.parent.node()
-			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "stores no logins: upgrade it first");
+		return this.parent.node().exchange(method, path, body);
 	}
 
 }

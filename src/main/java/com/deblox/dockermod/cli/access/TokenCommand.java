@@ -73,13 +73,10 @@ public final class TokenCommand implements Runnable {
 		if (groups != null) {
 			groups.forEach(list::add);
 		}
-		// an older node refuses fields that it does not know
 		if (defaultGroup != null) {
 			body.put("defaultGroup", defaultGroup);
 		}
-		if (renewable) {
-			body.put("renewable", true);
-		}
+		body.put("renewable", renewable);
 		if (dryRun) {
 			JsonNode preview = new DryRun(this.parent).preview(DockerPath.of("cluster", "tokens", "preview"), body);
 			List<String> all = CliJson.texts(preview, "groups");
@@ -154,11 +151,8 @@ public final class TokenCommand implements Runnable {
 		}
 		catch (CommandException ex) {
 			// an administrator can have revoked the token of this very command
-			if (!ex.mayBeUnknownRoute()) {
-				this.parent.err()
-					.printNow(
-							"The jobs of this person go on, if there are any: 'dockermod projects' lists the projects.");
-			}
+			this.parent.err()
+				.printNow("The jobs of this person go on, if there are any: 'dockermod projects' lists the projects.");
 		}
 	}
 

@@ -132,8 +132,8 @@ public final class BackupCommand implements Callable<Integer> {
 					"--forget makes no backup: name only a project, and its --owner if it has one");
 		}
 		this.parent.node()
-			.exchangeIfKnown("POST", DockerPath.of("cluster", "backups", "forget"), this.subject.toOrder(this.name),
-					DryRun.TIME, "misses no lost project: upgrade it first");
+			.exchange("POST", DockerPath.of("cluster", "backups", "forget"), this.subject.toOrder(this.name),
+					DryRun.TIME);
 		this.parent.out().printNow("The backups no longer miss " + this.name + ".");
 		return ExitStatus.SUCCESS;
 	}

@@ -117,7 +117,7 @@ record BackupDownload(NodeClient node, BackupOutput output, DockerPath path, Jso
 			throw (parts.note() != null) ? failure : reported(failure);
 		}
 		BackupManifest manifest = BackupInput.printable(json);
-		return new Archive(manifest, size, BackupInput.errorsOf(manifest));
+		return new Archive(manifest, size, manifest.errors());
 	}
 
 	static void printWarnings(BackupManifest manifest, BackupOutput output) {
@@ -150,8 +150,7 @@ record BackupDownload(NodeClient node, BackupOutput output, DockerPath path, Jso
 			this.node.exchange("POST", DockerPath.of("cluster", "backups", "result").with("error", error), this.order);
 		}
 		catch (CommandException ex) {
-			// an older node remembers no backups
-			if (error == null && !ex.mayBeUnknownRoute()) {
+			if (error == null) {
 				this.output.warning("The archive is complete, but the cluster does not know of it. " + ex.getMessage());
 			}
 		}

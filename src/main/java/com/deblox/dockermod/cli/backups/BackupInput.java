@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A backup from a file or from standard input, which is compared with its checksums while
- * it is read. An older node would not do that. It remembers a failure, which the HTTP
- * client would report only as a broken connection.
+ * it is read. It remembers a failure, which the HTTP client would report only as a broken
+ * connection.
  */
 final class BackupInput extends FilterInputStream {
 
@@ -91,7 +91,7 @@ final class BackupInput extends FilterInputStream {
 		if (manifest.mayLackFiles()) {
 			errors
 				.add("An older version of DockerMod made this backup, which leaves small new files with names such as "
-						+ "*.gpg, *.age and *.gz out of folders: upgrade the nodes, and repeat the backup.");
+						+ "*.gpg, *.age and *.gz out of folders: repeat the backup.");
 		}
 		return errors;
 	}

@@ -97,8 +97,7 @@ final class BackupSeries {
 	}
 
 	private JsonNode list() {
-		return this.node.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
-				"cannot list what to back up: upgrade it first");
+		return this.node.exchange("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME);
 	}
 
 	/**

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record ClusterSide(String node, Map<String, String> daemons, List<String> returned, List<Fence> fences) {
 
-	/** That of an older node, which does not name its daemons. */
+	/** That of a run that has not asked the cluster yet. */
 	static final ClusterSide UNKNOWN = new ClusterSide("", Map.of(), List.of(), List.of());
 
 	boolean isReplaced() {

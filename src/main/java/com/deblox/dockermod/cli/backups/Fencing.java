@@ -67,9 +67,6 @@ final class Fencing {
 	}
 
 	ClusterSide side() {
-		if (this.hosts.daemons().isEmpty()) {
-			return ClusterSide.UNKNOWN;
-		}
 		List<Fence> own = this.snapshots.fences().stream().filter((fence) -> isLiving(fence.daemon())).toList();
 		return new ClusterSide(this.client.host(), this.hosts.daemons(),
 				own.stream().filter(this::hasReturned).map(Fence::loss).distinct().toList(),
@@ -153,8 +150,7 @@ final class Fencing {
 					.forEach((one) -> last.merge(fence.host(), one.time().toEpochMilli(), Math::max));
 			}
 		}
-		// an older node would take this report for the end of a night
-		if (!last.isEmpty() && !this.hosts.daemons().isEmpty()) {
+		if (!last.isEmpty()) {
 			this.client.reportReplaced(last);
 		}
 	}

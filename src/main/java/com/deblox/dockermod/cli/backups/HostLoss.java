@@ -3,7 +3,6 @@ package com.deblox.dockermod.cli.backups;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,37 +22,17 @@ public record HostLoss(String host, JsonNode json) {
 
 	private static final DockerPath PATH = DockerPath.of("cluster", "losses");
 
-	static HostLoss read(NodeClient node, String host) {
-		return new HostLoss(host, CliJson.printableCopy(node.exchangeIfKnown("GET", PATH.with("node", host), null,
-				DryRun.TIME, "cannot recover a host: unregister that host, and use 'dockermod backups restore'")));
+	public static HostLoss read(NodeClient node, String host) {
+		return new HostLoss(host,
+				CliJson.printableCopy(node.exchange("GET", PATH.with("node", host), null, DryRun.TIME)));
 	}
 
-	/** Returns nothing if the node is too old to know. */
-	public static Optional<HostLoss> find(NodeClient node, String host) {
-		try {
-			return Optional.of(new HostLoss(host, CliJson.printableCopy(node.get(PATH.with("node", host)))));
-		}
-		catch (CommandException ex) {
-			if (ex.mayBeUnknownRoute()) {
-				return Optional.empty();
-			}
-			throw ex;
-		}
-	}
-
-	/** Refuses a host that is on, and nodes that would not protect its data. */
+	/** Refuses a host that is on. */
 	void checkRecoverable() {
 		if (this.json.path("answers").asBoolean(false)) {
 			throw new CommandException(ExitStatus.FAILED, "The host of " + this.host
 					+ " still answers, so its containers can still run: start its node with 'systemctl start dockermod', or switch the host off. If another machine has its address now, run 'dockermod nodes unregister "
 					+ this.host + "' first. Nothing has changed");
-		}
-		List<String> older = CliJson.texts(this.json, "olderNodes");
-		if (!older.isEmpty()) {
-			throw new CommandException(ExitStatus.FAILED,
-					"An older version of DockerMod runs on " + String.join(", ", older)
-							+ ": run 'dockermod nodes unregister " + this.host
-							+ "', upgrade the cluster, and repeat this command. Nothing has changed");
 		}
 	}
 

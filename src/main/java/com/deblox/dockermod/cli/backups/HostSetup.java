@@ -16,9 +16,6 @@ record HostSetup(Invocation parent) {
 		String cluster = client.clusterId();
 		repository(given).checkVersion();
 		boolean hourly = given.has(NightlySettings.HOURLY);
-		if (hourly) {
-			client.requireHost();
-		}
 		String time = given.variables().get(NightlySettings.TIME);
 		String hours = hourly ? "each hour, and " : "";
 		if (dryRun) {

@@ -14,8 +14,6 @@ import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.archive.ClusterHosts;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.CommandException;
-import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -129,11 +127,8 @@ public final class NightlyClient {
 		return Optional.ofNullable(TextFormat.instant(show().at("/recovery/at")));
 	}
 
-	/** Has no daemons if the node is too old to tell. */
 	ClusterHosts clusterHosts() {
-		JsonNode hosts = CliJson.printableCopy(show().path("clusterHosts"));
-		return hosts.isObject() ? JsonMapper.shared().treeToValue(hosts, ClusterHosts.class)
-				: new ClusterHosts(Map.of(), List.of(), List.of());
+		return JsonMapper.shared().treeToValue(CliJson.printableCopy(show().path("clusterHosts")), ClusterHosts.class);
 	}
 
 	/** Tells the time of each replaced host's last backup, or 0 if the host is back. */
@@ -147,16 +142,6 @@ public final class NightlyClient {
 
 	JsonNode previewStops(BackupSubject subject) {
 		return DryRun.preview(node(), path("preview").with("stop", true).with("empty", true), subject.toOrder());
-	}
-
-	/** Returns the name of the node, unless it is too old to know its host's setup. */
-	String requireHost() {
-		String host = host();
-		if (host.isEmpty()) {
-			throw new CommandException(ExitStatus.FAILED, "The node at " + node().address()
-					+ " has an older version of DockerMod, which lacks hourly backups and the setup over ssh: upgrade it first");
-		}
-		return host;
 	}
 
 	void reportSetup(Storage storage, boolean hourly) {
@@ -177,7 +162,7 @@ public final class NightlyClient {
 		reportHost(null, fields);
 	}
 
-	/** Returns the name of the node, or an empty string if it is too old to tell. */
+	/** Returns the name of the node. */
 	String host() {
 		return CliJson.text(show(), "dockerInstance");
 	}
@@ -194,15 +179,10 @@ public final class NightlyClient {
 		reportHost(null, JsonNodeFactory.instance.objectNode().put("disabled", true));
 	}
 
-	/** An older node would take this report for the end of a night. */
 	private void reportHost(@Nullable Storage storage, ObjectNode fields) {
-		String host = host();
-		if (host.isEmpty()) {
-			return;
-		}
 		if (storage != null) {
 			// a machine outside the cluster can make the backups, too
-			fields.put("storage", storage.findNode(node().address().isLocal() ? host : "",
+			fields.put("storage", storage.findNode(node().address().isLocal() ? host() : "",
 					() -> node().get(DockerPath.of("cluster", "nodes")).path("nodes")));
 		}
 		ask("POST", path("report"), JsonNodeFactory.instance.objectNode().set("setup", fields));
@@ -267,7 +247,7 @@ public final class NightlyClient {
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return node().exchangeIfKnown(method, path, body, DryRun.TIME, "knows no nightly backups: upgrade it first");
+		return node().exchange(method, path, body, DryRun.TIME);
 	}
 
 	private static DockerPath path(String verb) {

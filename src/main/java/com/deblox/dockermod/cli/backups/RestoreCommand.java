@@ -1,15 +1,12 @@
 package com.deblox.dockermod.cli.backups;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -90,14 +87,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		if (this.copy != null) {
-			checkKnowsCopies();
-			this.start = true;
-		}
-		else if (!this.skipped.isEmpty()) {
-			checkKnowsSkips();
-		}
-		this.start |= this.replace || this.undo;
+		this.start |= this.copy != null || this.replace || this.undo;
 		JsonNode result = this.undo ? send(InputStream.nullInputStream())
 				: this.source.read(this.file, this.parent, this::send);
 		new RestoreOutput(this.parent, result, this.dryRun, this.copy).print(this.start);
@@ -113,65 +103,12 @@ public final class RestoreCommand implements Callable<Integer> {
 	}
 
 	private int statusOf(JsonNode result) {
-		if (this.folders && !result.has("folders")) {
-			throw new CommandException(ExitStatus.PARTIAL,
-					"The folders are not restored, because the node has an older version of DockerMod: unpack them with tar");
-		}
-		if (this.start && !result.has("started")) {
-			throw new CommandException(ExitStatus.PARTIAL,
-					"The project is not started, because the node has an older version of DockerMod: run 'docker compose up -d'");
-		}
 		boolean isComplete = result.path("complete").asBoolean(true)
 				&& (this.dryRun || this.start == result.path("started").asBoolean(false));
 		return isComplete ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
-	/**
-	 * A node from before this route would ignore the name, and restore the original.
-	 */
-	private void checkKnowsCopies() {
-		if (!this.parent.node().get(DockerPath.of("openapi")).path("paths").path("/cluster/backups").has("get")) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The node that you are connected to has an older version of DockerMod, which cannot restore a project under another name: upgrade it first");
-		}
-	}
-
-	private void checkKnowsSkips() {
-		if (!this.parent.node()
-			.get(DockerPath.of("openapi"))
-			.at("/components/schemas/RestoredVolumes/properties")
-			.has("skipped")) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The node that you are connected to has an older version of DockerMod, which takes --skip only with --as: upgrade it first");
-		}
-	}
-
-	/** An older node must not get a request that it could take for another one. */
-	private boolean knowsDeploys() {
-		return this.parent.node()
-			.get(DockerPath.of("openapi"))
-			.path("paths")
-			.path("/cluster/backups/restore")
-			.findValuesAsString("name")
-			.contains("dryRun");
-	}
-
-	private boolean needsDeploys() {
-		return this.replace || this.undo || !this.loads.isEmpty() || !this.services.isEmpty();
-	}
-
-	private JsonNode send(CheckedBackup archive) throws IOException {
-		JsonNode result = (!this.dryRun || needsDeploys() || knowsDeploys()) ? send((InputStream) archive) : null;
-		return (result != null && result.path("checked").asBoolean(true)) ? result
-				: new RestorePreview(this.parent, this.folders || this.start, this.start, this.copy, this.leave)
-					.of(BackupInput.manifestOf(archive), this.node);
-	}
-
 	private JsonNode send(InputStream archive) {
-		if (needsDeploys() && !knowsDeploys()) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The node that you are connected to has an older version of DockerMod, which lacks --replace, --service, --undo and --load: upgrade it first");
-		}
 		DockerPath path = DockerPath.of("cluster", "backups", "restore")
 			.with("node", this.node)
 			.with("folders", (this.folders || this.start) ? true : null)

@@ -20,9 +20,7 @@ record RestoreOutput(Invocation command, JsonNode result, boolean dryRun, @Nulla
 		if (this.result.path("volumes").isEmpty() && !starts) {
 			say("The backup contains no volume.");
 		}
-		// an older node writes to one host
-		List<JsonNode> hosts = this.result.has("hosts") ? this.result.path("hosts").valueStream().toList()
-				: List.of(this.result);
+		List<JsonNode> hosts = this.result.path("hosts").valueStream().toList();
 		for (JsonNode host : hosts) {
 			list(host, "replaced", "has set aside its", "would set aside its");
 			list(host, "volumes", "has these volumes now:", "would get these volumes:");

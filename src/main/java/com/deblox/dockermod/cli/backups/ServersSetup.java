@@ -120,7 +120,7 @@ record ServersSetup(BackupServers servers, @Nullable String named, UnaryOperator
 			.living((silent) -> output().warning(silent + " does not answer. If it comes back, repeat the setup."))
 			.forEachOrdered((one) -> {
 				try (NodeClient node = one.connect()) {
-					if (hosts.add(new NightlyClient(() -> node).requireHost())) {
+					if (hosts.add(new NightlyClient(() -> node).host())) {
 						SetupServer server = SetupServer.logIn(one);
 						known.put(server, server.readSettings(this.servers.file()));
 					}

@@ -21,7 +21,7 @@ import tools.jackson.core.JacksonException;
 /**
  * What a server says about its cluster, to anybody.
  *
- * @param name the name of the cluster; empty for an older node
+ * @param name the name of the cluster; empty if no node has answered
  * @param authorities the fingerprints of its CA, which tell two clusters of one name
  * apart; none if it has no secret
  * @param status the status of the response
@@ -62,9 +62,8 @@ record ClusterIdentity(String name, List<String> authorities, int status) {
 		}
 	}
 
-	/** An older node without a secret answers with 409. */
 	boolean isNode() {
-		return !this.name.isEmpty() || !this.authorities.isEmpty() || this.status == 409;
+		return !this.name.isEmpty();
 	}
 
 	boolean isSame(ClusterIdentity other) {

@@ -16,9 +16,13 @@ public record ClusterNotice(Invocation command) {
 
 	public static final String START = "Cluster: ";
 
-	/** Returns the name of the cluster, which is empty if its node is too old to tell. */
+	/** Returns the name of the cluster, and fails if the server does not tell it. */
 	public String name() {
-		return this.command.node().identify(NodeClient.TIMEOUT).name();
+		ClusterIdentity cluster = this.command.node().identify(NodeClient.TIMEOUT);
+		if (!cluster.isNode()) {
+			throw this.command.node().notDockerMod(null);
+		}
+		return cluster.name();
 	}
 
 	public void print(NodeClient node) {

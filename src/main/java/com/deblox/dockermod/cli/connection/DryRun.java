@@ -20,8 +20,8 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
  * What the commands with {@code --dry-run} share. A dry run never sends the request that
- * changes something, because an older node would ignore a parameter that it does not
- * know. A preview has a path of its own, which such a node refuses.
+ * changes something, because a node could ignore a parameter that it does not know. So a
+ * preview has a path of its own.
  */
 public record DryRun(Invocation command) {
 
@@ -30,20 +30,13 @@ public record DryRun(Invocation command) {
 	/** A node measures the data before it answers, for up to two minutes. */
 	public static final Duration TIME = Duration.ofMinutes(3);
 
-	private static final String LACK = "lacks this dry run: upgrade it first";
-
 	/** Asks the node for a preview, which makes the checks of the real request. */
 	public JsonNode preview(DockerPath path, @Nullable JsonNode body) {
 		return preview(this.command.node(), path, body);
 	}
 
 	public static JsonNode preview(NodeClient node, DockerPath path, @Nullable JsonNode body) {
-		return node.exchangeIfKnown("POST", path, body, TIME, LACK);
-	}
-
-	public static CommandException older(String node, @Nullable Exception cause) {
-		return new CommandException(ExitStatus.FAILED, node + " has an older version of DockerMod, which " + LACK,
-				cause);
+		return node.exchange("POST", path, body, TIME);
 	}
 
 	/** Fails unless this user can create a file in a folder. */

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * removes it with the context. A listed server can have gone elsewhere since, which
  * {@link ServerChoice} finds out.
  *
- * @param cluster the name of the cluster; empty for an older node
+ * @param cluster the name of the cluster; empty if the file has none
  * @param authorities the fingerprints of its CA
  * @param servers the latest one first
  */

@@ -30,7 +30,6 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCause;
-import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -110,34 +109,19 @@ public final class NodeClient implements AutoCloseable {
 	}
 
 	/**
-	 * Like {@link #exchange}, for a request that a released node may not know.
-	 * @param lack the end of the sentence about such a node
+	 * Whether the node has refused a request because it does not know its route. A
+	 * missing object has the same status, so the node's list of its own routes decides.
 	 */
-	public JsonNode exchangeIfKnown(String method, DockerPath path, @Nullable JsonNode body, Duration timeout,
-			String lack) {
-		try {
-			return exchange(method, path, body, timeout);
-		}
-		catch (CommandException ex) {
-			throw !lacksRoute(method, path, ex) ? ex : new CommandException(ExitStatus.FAILED,
-					"The node at " + this.address + " has an older version of DockerMod, which " + lack, ex);
-		}
-	}
-
-	/**
-	 * Whether the node has refused a request because it does not know it. A missing
-	 * object has the same status, so the list of routes decides, which each release
-	 * serves.
-	 */
-	public boolean lacksRoute(String method, DockerPath path, CommandException refusal) {
-		if (!refusal.mayBeUnknownRoute()) {
+	private boolean lacksRoute(EngineRequest request, int status) {
+		List<String> segments = request.path().segments();
+		if ((status != 404 && status != 405) || segments.indexOf("cluster") != 0) {
 			return false;
 		}
 		try {
 			JsonNode routes = get(DockerPath.of("openapi")).path("paths");
 			return routes.isObject() && routes.propertyStream()
-				.noneMatch((route) -> route.getValue().has(method.toLowerCase(Locale.ROOT))
-						&& fits(route.getKey(), path.segments()));
+				.noneMatch((route) -> route.getValue().has(request.method().toLowerCase(Locale.ROOT))
+						&& fits(route.getKey(), segments));
 		}
 		catch (CommandException ex) {
 			return false;
@@ -224,6 +208,10 @@ public final class NodeClient implements AutoCloseable {
 		EngineResponse response = send(request, headers);
 		if (response.isError()) {
 			try (response) {
+				if (lacksRoute(request, response.status())) {
+					throw new CommandException(ExitStatus.FAILED, "The node at " + this.address
+							+ " has an older version of DockerMod, which lacks this feature: upgrade it first");
+				}
 				// the status 1 would promise that nothing has changed
 				boolean mayHaveChanged = !request.isRead() && ErrorCause.UNKNOWN_RESULT.isOf(response);
 				throw (mayHaveChanged ? new CommandException(ExitStatus.NO_NODE, message(response)) : refused(response))
@@ -340,9 +328,7 @@ public final class NodeClient implements AutoCloseable {
 			// the node says why it refuses a sign-in, or a token of the provider
 			return new CommandException(ExitStatus.FAILED, CliJson.printable(message));
 		}
-		if (ErrorCause.of(response)
-			.map(ErrorCause.ENDED_TOKEN::equals)
-			.orElseGet(() -> message.startsWith(MatchedPhrases.TOKEN))) {
+		if (ErrorCause.ENDED_TOKEN.isOf(response)) {
 			// the message goes on with what other clients can do
 			return new CommandException(ExitStatus.FAILED,
 					message.split(": ", 2)[0] + ": ask an administrator for a new one");

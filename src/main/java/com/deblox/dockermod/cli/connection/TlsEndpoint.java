@@ -43,8 +43,8 @@ public record TlsEndpoint(NodeAddress address, SSLContext trust) {
 			if (node.isTls() && silent && cacert == null) {
 				throw ex;
 			}
-			return none(node, warn, silent ? "No node answers at " + node
-					: "The node at " + node + " issues no certificates, perhaps because it has an older version");
+			return none(node, warn,
+					silent ? "No node answers at " + node : "The node at " + node + " issues no certificates");
 		}
 		List<X509Certificate> authorities = ClusterTrust.authoritiesIn(answer, token, node);
 		if (node.isTls() && failure(node, ClusterTrust.anyName(authorities)) != null) {

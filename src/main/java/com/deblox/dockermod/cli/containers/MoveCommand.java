@@ -210,9 +210,6 @@ public final class MoveCommand implements Callable<Integer> {
 
 	private int previewCancel(JsonNode move) {
 		DryRun.checkNoJson(this.json);
-		if (!move.has("cancellable")) {
-			throw DryRun.older(text(move, "from"), null);
-		}
 		if (!move.path("cancellable").asBoolean(false)) {
 			throw new CommandException(ExitStatus.FAILED,
 					"The move of " + text(move, "name") + " cannot be cancelled at this step: 'dockermod move --follow "

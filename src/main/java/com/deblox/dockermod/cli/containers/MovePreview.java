@@ -51,8 +51,7 @@ public final class MovePreview {
 			mounts.print(out);
 		}
 		CliJson.texts(preview, "mountsUnknownOn")
-			.forEach((node) -> out
-				.print(node + " does not list its mounts, because it is lost or has an older version."));
+			.forEach((node) -> out.print(node + " does not list its mounts, because it does not answer."));
 		out.flush();
 	}
 

@@ -11,7 +11,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -175,9 +174,7 @@ public final class CertificatesCommand implements Runnable {
 				return new IngressCommand(this.parent)
 					.preview("replace the key of the domains' CA, and ask for new certificates");
 			}
-			this.parent.node()
-				.exchangeIfKnown("POST", DockerPath.of("cluster", "domains", "authority", "replace"), null,
-						NodeClient.TIMEOUT, "cannot replace the keys of the domains: upgrade it first");
+			this.parent.node().exchange("POST", DockerPath.of("cluster", "domains", "authority", "replace"), null);
 			this.parent.out()
 				.printNow("The domains' CA has a new key, and the cluster asks for new certificates. "
 						+ "Let the clients of private names trust 'dockermod certificates domains-ca' in place of the old CA.");

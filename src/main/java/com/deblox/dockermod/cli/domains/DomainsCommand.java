@@ -9,7 +9,6 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -126,11 +125,11 @@ public final class DomainsCommand implements Runnable {
 			@Option(names = "--json",
 					description = "Print the response of GET /cluster/domains/{name}/requests") boolean json) {
 		JsonNode answer = this.parent.node()
-			.exchangeIfKnown("GET",
+			.exchange("GET",
 					DockerPath.of("cluster", "domains", domain, "requests")
 						.with("tail", tail)
 						.with("errors", String.valueOf(errors)),
-					null, NodeClient.TIMEOUT, "logs no requests: upgrade it first");
+					null);
 		if (json) {
 			this.parent.out().printNow(CliJson.pretty(answer));
 		}
@@ -186,8 +185,7 @@ public final class DomainsCommand implements Runnable {
 	}
 
 	JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.parent.node()
-			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "serves no domains: upgrade it first");
+		return this.parent.node().exchange(method, path, body);
 	}
 
 }

@@ -18,7 +18,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -250,9 +249,7 @@ public final class IngressCommand implements Runnable {
 	}
 
 	private void changeMiddleware(String method, String name, @Nullable JsonNode definition) {
-		this.parent.node()
-			.exchangeIfKnown(method, DockerPath.of("cluster", "ingress", "middlewares", name), definition,
-					NodeClient.TIMEOUT, "knows no middlewares: upgrade it first");
+		this.parent.node().exchange(method, DockerPath.of("cluster", "ingress", "middlewares", name), definition);
 	}
 
 	private static JsonNode readYaml(Path file) {
@@ -305,8 +302,7 @@ public final class IngressCommand implements Runnable {
 	}
 
 	JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.parent.node()
-			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "serves no domains: upgrade it first");
+		return this.parent.node().exchange(method, path, body);
 	}
 
 }

@@ -86,9 +86,7 @@ public final class OrderCertificateCommand implements Callable<Integer> {
 	}
 
 	private JsonNode ask(DockerPath path, JsonNode body) {
-		return this.parent.node()
-			.exchangeIfKnown("POST", path, body, TIME,
-					"orders no certificates through the DNS challenge: upgrade it first");
+		return this.parent.node().exchange("POST", path, body, TIME);
 	}
 
 }

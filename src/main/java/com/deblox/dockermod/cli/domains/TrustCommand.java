@@ -13,7 +13,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,8 +63,7 @@ final class TrustCommand implements Callable<Integer> {
 		}
 		Invocation root = this.ingress.parent();
 		JsonNode hosts = root.node()
-			.exchangeIfKnown("PUT", DockerPath.of("cluster", "ingress", "trusted-proxies"), body, NodeClient.TIMEOUT,
-					"knows no trusted proxies: upgrade it first")
+			.exchange("PUT", DockerPath.of("cluster", "ingress", "trusted-proxies"), body)
 			.path("hosts");
 		root.out().printNow("The cluster trusts " + trusted.orElse("nobody") + ".");
 		Deadline deadline = Deadline.in(IngressCommand.START_TIME);

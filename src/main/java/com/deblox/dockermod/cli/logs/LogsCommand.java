@@ -18,7 +18,6 @@ import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.containers.MoveSubject;
 import com.deblox.dockermod.cli.containers.ProjectNames;
 import com.deblox.dockermod.cli.output.TextFormat;
-import com.deblox.dockermod.cli.projects.OwnedProjectOption;
 import com.deblox.dockermod.cli.projects.ProjectOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,36 +95,18 @@ public final class LogsCommand implements Callable<Integer> {
 		LogPrinter printer = new LogPrinter(this.parent, this.timestamps);
 		// the container of a run can be gone in a moment, and its name finds the kept log
 		boolean hasRun = names.present().stream().map(LogSource::name).anyMatch(TemporaryName::isOfOneOff);
-		EngineResponse byName = (hasRun || this.follow || this.since != null || names.absence() != null)
-				? openByName(path, names) : null;
-		return (byName != null) ? printer.print(byName, List.of())
+		return (hasRun || this.follow || this.since != null || names.absence() != null)
+				? printer.print(openByName(path, names), List.of())
 				: printer.print(open(names.addIdsTo(path)), names.present());
 	}
 
-	/** Returns {@code null} if the node is too old for that. */
-	private @Nullable EngineResponse openByName(DockerPath path, LogNames names) {
+	private EngineResponse openByName(DockerPath path, LogNames names) {
 		try {
 			return open(names.addNamesTo(path));
 		}
 		catch (CommandException ex) {
-			if (ex.status() != ExitStatus.FAILED) {
-				throw ex;
-			}
-			if (names.absence() != null || readsReplaced()) {
-				throw Objects.requireNonNullElse(names.absence(), ex);
-			}
-			this.parent.err()
-				.printNow("This node has an older version of DockerMod, which reads only the present containers");
-			return null;
+			throw (ex.status() == ExitStatus.FAILED) ? Objects.requireNonNullElse(names.absence(), ex) : ex;
 		}
-	}
-
-	private boolean readsReplaced() {
-		return this.parent.node()
-			.get(DockerPath.of("openapi"))
-			.at("/paths/~1cluster~1logs/get/parameters")
-			.valueStream()
-			.anyMatch((parameter) -> parameter.path("name").asString("").equals("replaced"));
 	}
 
 	private EngineResponse open(DockerPath path) {
@@ -141,7 +122,6 @@ public final class LogsCommand implements Callable<Integer> {
 				this.containers.isEmpty() ? null : this.containers.getFirst());
 		ProjectName named = ProjectName.ofKey(project);
 		String owner = ProjectName.labelOf(named.owner());
-		OwnedProjectOption.checkKnown(this.parent, owner);
 		DockerPath path = DockerPath.of("cluster", "projects", named.name(), "deploys").with("owner", owner);
 		JsonNode logs = this.parent.node()
 			.get(path.with("logs", this.parent.node().get(path).at("/deploys/0/number").asInt(0)))

@@ -149,12 +149,8 @@ public final class DoctorCommand implements Callable<Integer> {
 			findings.add(Finding.of(result.path("finding")));
 		}
 		catch (CommandException ex) {
-			boolean isOlder = ex.mayBeUnknownRoute() && this.parent.node().lacksRoute("POST", path, ex);
-			findings.add(Finding.error("webhook", "",
-					isOlder ? "The node at " + this.parent.node().address()
-							+ " has an older version of DockerMod, which cannot send a test message" : ex.getMessage(),
-					"The webhook was not tested.", isOlder ? "name another node with --node, or upgrade this one"
-							: "follow this message, and run the command again"));
+			findings.add(Finding.error("webhook", "", ex.getMessage(), "The webhook was not tested.",
+					"follow this message, and run the command again"));
 		}
 		return null;
 	}

@@ -106,8 +106,7 @@ public final class DrainCommand implements Callable<Integer> {
 				InputStream body = this.parent.node().withIdleTimeout(response, MoveCommand.PLANNING_TIME)) {
 			String first = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)).readLine();
 			if (first == null || !CliJson.read(first).has("detached")) {
-				throw new CommandException(ExitStatus.FAILED,
-						"The node that you are connected to is older, and stops the drain after its first move: leave out --detach");
+				return printResult(null);
 			}
 		}
 		catch (IOException | JacksonException ex) {

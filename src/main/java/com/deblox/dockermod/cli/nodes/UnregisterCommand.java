@@ -51,8 +51,9 @@ public final class UnregisterCommand implements Callable<Integer> {
 		else {
 			unregister(cluster);
 		}
-		HostLoss.find(this.parent.node(), this.node)
-			.ifPresent((loss) -> loss.describe(this.parent.environment().clock().instant()).forEach(cluster::say));
+		HostLoss.read(this.parent.node(), this.node)
+			.describe(this.parent.environment().clock().instant())
+			.forEach(cluster::say);
 		return ExitStatus.SUCCESS;
 	}
 
@@ -82,9 +83,8 @@ public final class UnregisterCommand implements Callable<Integer> {
 		}
 		if (!this.dryRun) {
 			this.parent.node()
-				.exchangeIfKnown("POST", DockerPath.of("cluster", "backups", "successors"),
-						JsonNodeFactory.instance.objectNode().put(this.node, successor), DryRun.TIME,
-						"lacks --successor: upgrade it first");
+				.exchange("POST", DockerPath.of("cluster", "backups", "successors"),
+						JsonNodeFactory.instance.objectNode().put(this.node, successor), DryRun.TIME);
 		}
 		if (former != null) {
 			unregister(cluster);

@@ -23,8 +23,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  *
  * @param services those to build
  * @param preview the answer of the project's home
- * @param host the node that builds, or {@code null} if a user's builder or an older node
- * decides
+ * @param host the node that builds, or {@code null} if a user's builder decides
  */
 record DeployBuild(Invocation command, LocalProject project, List<String> services, JsonNode preview,
 		@Nullable String host) {
@@ -42,7 +41,7 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 		}
 		if (!NodeName.isValid(named) || usual == null) {
 			throw new CommandException(ExitStatus.FAILED, CliJson.printable("This deploy cannot build on " + named
-					+ ": name a node of 'dockermod nodes', and deploy as an administrator, from Linux or macOS, to a home with this version of DockerMod"));
+					+ ": name a node of 'dockermod nodes', and deploy as an administrator, from Linux or macOS"));
 		}
 		return new DeployBuild(command, project, services, preview, named);
 	}
@@ -75,11 +74,7 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 	 * @param deploy sends that request
 	 */
 	void run(ObjectNode options, Runnable deploy) {
-		// an older home knows images only by their tags
-		if (this.services.isEmpty() || !this.preview.has("commit")) {
-			if (!this.services.isEmpty()) {
-				new ProjectBuild(this.command, this.host, "").runAll(this.project, this.services);
-			}
+		if (this.services.isEmpty()) {
 			deploy.run();
 			return;
 		}

@@ -3,7 +3,6 @@ package com.deblox.dockermod.cli.projects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -126,7 +124,6 @@ public final class DeployCommand implements Callable<Integer> {
 				: Stream.concat(project.servicesWithBuild().stream(), tasks.withBuild().stream()).toList();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		files.addTo(request);
-		// an older node refuses unknown fields, but not unknown options
 		request.withObjectProperty("options").put("searched", project.isSearched()).put("moved", this.moved);
 		if (this.compose.skipsDotEnv(project.compose())) {
 			request.withObjectProperty("options").put("dotEnv", false);
@@ -210,7 +207,6 @@ public final class DeployCommand implements Callable<Integer> {
 		JsonNode preview = preview(run, request, files, snapshots.problems());
 		String home = text(preview, "dockerInstance");
 		DeployBuild build = DeployBuild.plan(this.parent, project, built, preview, this.builder);
-		checkScheduled(project, preview);
 		LinePrinter out = this.parent.out();
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		if (isSameFolder && !files.trees().isEmpty()) {
@@ -262,9 +258,6 @@ public final class DeployCommand implements Callable<Integer> {
 					ex);
 		}
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
-		if (!preview.has("readsHostFiles")) {
-			checkOlderHome(request.path("options"), text(preview, "dockerInstance"), isSameFolder);
-		}
 		List<String> missing = isSameFolder ? List.of() : problems;
 		List<String> objections = Stream.concat(missing.stream(), CliJson.texts(preview, "objections").stream())
 			.toList();
@@ -277,42 +270,6 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		missing.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
 		return preview;
-	}
-
-	private void checkOlderHome(JsonNode options, String home, boolean isSameFolder) {
-		List<String> ignored = new ArrayList<>(options.path("outside").propertyNames());
-		options.path("variables")
-			.propertyNames()
-			.stream()
-			.filter((name) -> name.matches("COMPOSE_(?!PROJECT_NAME).*"))
-			.forEach(ignored::add);
-		if (this.checkout || (this.moved && !isSameFolder)) {
-			ignored.add(this.checkout ? "--from-checkout" : "--folder-moved");
-		}
-		String older = home + " has an older version of DockerMod, which ";
-		if (!ignored.isEmpty()) {
-			throw new CommandException(ExitStatus.FAILED,
-					older + "cannot deploy with " + String.join(", ", ignored) + ": upgrade it first");
-		}
-		if (isSameFolder && options.has("unsent")) {
-			this.parent.err()
-				.printNow("Warning: " + older + "does not notice changes in "
-						+ String.join(", ", options.path("unsent").propertyNames()) + ".");
-		}
-	}
-
-	private static void checkScheduled(LocalProject project, JsonNode preview) {
-		ComposeService.allOf(project.model()).filter(ComposeService::isScheduled).forEach((service) -> {
-			if (preview.path("services")
-				.valueStream()
-				.noneMatch((step) -> text(step, "service").equals(service.name())
-						&& step.path("containers").asInt(1) == 0)) {
-				throw new CommandException(ExitStatus.FAILED,
-						text(preview, "dockerInstance")
-								+ " has an older version of DockerMod, which ignores the schedule of " + service.name()
-								+ ": upgrade it first");
-			}
-		});
 	}
 
 	/** The values of {@code --pull}. */

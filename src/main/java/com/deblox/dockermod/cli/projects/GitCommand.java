@@ -215,8 +215,7 @@ public final class GitCommand implements Runnable {
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.parent.node()
-			.exchangeIfKnown(method, path, body, DryRun.TIME, "cannot follow a branch: upgrade it first");
+		return this.parent.node().exchange(method, path, body, DryRun.TIME);
 	}
 
 	/** The options of {@code connect}. */

@@ -15,7 +15,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
  * The projects that a node lists for this client, also those of users for an
- * administrator. An older node tells neither their jobs nor whether they are deployed.
+ * administrator.
  *
  * @param json the response of {@link #PATH}
  */
@@ -64,10 +64,9 @@ public record ListedProjects(JsonNode json) {
 	 * in the client's own files can have given them
 	 */
 	List<JsonNode> find(ProjectName project, boolean hasContainers) {
-		boolean isAdministrator = this.json.has("ofUsers");
 		List<JsonNode> own = named("projects", project.name()).toList();
 		List<JsonNode> ofOwner = Stream.concat(own.stream(), ofUsers(project.name()))
-			.filter((one) -> (!one.has("owner") && !isAdministrator) || text(one, "owner").equals(project.owner()))
+			.filter((one) -> text(one, "owner").equals(project.owner()))
 			.toList();
 		List<JsonNode> lent = own.stream().filter(ListedProjects::isDeployed).toList();
 		return (hasContainers && !lent.isEmpty() && ofOwner.stream().allMatch((one) -> text(one, "changed").isEmpty()))
@@ -90,9 +89,8 @@ public record ListedProjects(JsonNode json) {
 			});
 	}
 
-	/** Leaves out those of an older node, which cannot show them. */
 	private Stream<JsonNode> ofUsers(String name) {
-		return named("ofUsers", name).filter((one) -> one.has("deployed"));
+		return named("ofUsers", name);
 	}
 
 	private Stream<JsonNode> named(String list, String name) {

@@ -44,7 +44,7 @@ final class OneOffWatch {
 	}
 
 	String name() {
-		return this.created.has("name") ? CliJson.text(this.created, "name") : id();
+		return CliJson.text(this.created, "name");
 	}
 
 	Optional<String> describeReadOnly() {
@@ -69,8 +69,7 @@ final class OneOffWatch {
 			docker.onExit().completeOnTimeout(docker, 5, TimeUnit.SECONDS).join().destroyForcibly();
 			throw lost();
 		}
-		// an older node sends neither a name nor the exit
-		if (docker.exitValue() != 0 || !this.created.has("name")) {
+		if (docker.exitValue() != 0) {
 			return docker.exitValue();
 		}
 		CompletableFuture.anyOf(this.exit, end)

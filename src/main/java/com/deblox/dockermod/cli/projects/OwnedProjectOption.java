@@ -1,6 +1,5 @@
 package com.deblox.dockermod.cli.projects;
 
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -13,7 +12,7 @@ import picocli.CommandLine.Option;
  * Names a project that exists, which can be that of another owner. It also takes
  * {@code OWNER/NAME}, as {@code dockermod projects} prints it.
  */
-public final class OwnedProjectOption {
+final class OwnedProjectOption {
 
 	static final String OWNER_HELP = "The user or @group that it belongs to, if that is not you; - for the administrators";
 
@@ -28,13 +27,6 @@ public final class OwnedProjectOption {
 	 * @param argument the name that the command also takes as an argument
 	 */
 	ProjectRun open(Invocation command, @Nullable String argument) {
-		ProjectRun run = read(command, argument);
-		checkKnown(command, run.owner());
-		return run;
-	}
-
-	/** As {@link #open}, for a command that can do without the node's help. */
-	ProjectRun read(Invocation command, @Nullable String argument) {
 		String typed = this.project.resolve(command.environment(), argument);
 		ProjectName name = ProjectName.ofKey(typed);
 		String inName = name.isOfAdministrators() ? null : ProjectName.readOwner(name.owner());
@@ -44,15 +36,6 @@ public final class OwnedProjectOption {
 					typed + " and --owner name different owners: name one of them");
 		}
 		return new ProjectRun(command, name.name(), named, null);
-	}
-
-	/** An older node would only call the parameter unknown. */
-	public static void checkKnown(Invocation command, @Nullable String owner) {
-		if (owner != null
-				&& !command.node().get(DockerPath.of("openapi")).at("/components/parameters").has("projectOwner")) {
-			throw new CommandException(ExitStatus.FAILED, "The node at " + command.node().address()
-					+ " has an older version of DockerMod, which cannot reach the project of another owner: upgrade it first");
-		}
 	}
 
 }

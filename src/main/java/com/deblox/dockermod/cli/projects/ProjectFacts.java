@@ -41,12 +41,9 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 
 	private static final int RUNS_OF_SERVICE = 3;
 
-	/**
-	 * Returns the requests for an entry of the list of projects. An older node names no
-	 * owner.
-	 */
+	/** Returns the requests for an entry of the list of projects. */
 	private ProjectRun runOf(JsonNode listed) {
-		return new ProjectRun(this.command, this.name, listed.path("owner").stringValue(null), null);
+		return new ProjectRun(this.command, this.name, text(listed, "owner"), null);
 	}
 
 	void printHome(JsonNode listed) {
@@ -145,7 +142,7 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 	}
 
 	void printSecrets(JsonNode listed) {
-		String owner = listed.path("owner").asString(this.owner);
+		String owner = text(listed, "owner");
 		print(read(runOf(listed).forOwner(DockerPath.of("cluster", "secrets").with("project", this.name)))
 			.path("secrets")
 			.valueStream()
@@ -180,13 +177,13 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 		return read(this.command, path, this.missing);
 	}
 
-	/** A part is not missing if the role may not read it, or an older node has none. */
+	/** A part is not missing if the role may not read it. */
 	static JsonNode read(Invocation command, DockerPath path, Consumer<String> missing) {
 		try {
 			return command.node().get(path);
 		}
 		catch (CommandException ex) {
-			if (!ex.isAboutRights() && !command.node().lacksRoute("GET", path, ex)) {
+			if (!ex.isAboutRights()) {
 				missing.accept(ex.getMessage());
 			}
 			return MissingNode.getInstance();

@@ -83,7 +83,7 @@ public record ProjectRun(Invocation command, String name, @Nullable String owner
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.command.node().exchangeIfKnown(method, path, body, DryRun.TIME, "lacks deploys: upgrade it first");
+		return this.command.node().exchange(method, path, body, DryRun.TIME);
 	}
 
 	static void checkObjections(List<String> objections, boolean force) {

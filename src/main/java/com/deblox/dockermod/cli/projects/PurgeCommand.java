@@ -78,8 +78,7 @@ final class PurgeCommand implements Callable<Integer> {
 	private JsonNode plan(Invocation command, ProjectRun run) {
 		try {
 			return command.node()
-				.exchangeIfKnown("POST", run.previewPath("purge", this.node).with("volumes", this.volumes), null,
-						DryRun.TIME, "cannot purge a project: upgrade it first");
+				.exchange("POST", run.previewPath("purge", this.node).with("volumes", this.volumes), null, DryRun.TIME);
 		}
 		catch (CommandException ex) {
 			throw String.valueOf(ex.getMessage()).startsWith("No such project") ? GitCommand.noSuchProject(command, run)

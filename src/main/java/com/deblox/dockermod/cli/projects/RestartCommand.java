@@ -81,8 +81,7 @@ public final class RestartCommand implements Callable<Integer> {
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(images));
 		this.services.forEach(request.putArray("services")::add);
 		JsonNode preview = this.parent.node()
-			.exchangeIfKnown("POST", run.previewPath("restart", this.node), request, DryRun.TIME,
-					"cannot restart a service: upgrade it first");
+			.exchange("POST", run.previewPath("restart", this.node), request, DryRun.TIME);
 		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
 		if (this.dryRun) {
 			run.printPlan(preview);

@@ -13,7 +13,6 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.ProcessText;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -94,8 +93,7 @@ public final class RunCommand implements Callable<Integer> {
 		ObjectNode request = request();
 		ProjectRun target = this.project.open(this.parent, null);
 		JsonNode preview = this.parent.node()
-			.exchangeIfKnown("POST", target.path("run", this.node).with("preview", true), request, NodeClient.TIMEOUT,
-					"cannot run one-off containers: upgrade it first");
+			.exchange("POST", target.path("run", this.node).with("preview", true), request);
 		if (this.dryRun) {
 			this.parent.out()
 				.printNow(preview.has("replica")
@@ -162,9 +160,8 @@ public final class RunCommand implements Callable<Integer> {
 		ObjectNode request = JsonNodeFactory.instance.objectNode()
 			.put("service", this.service)
 			.put("tty", this.parent.environment().terminal() && !this.noTty && !this.detach)
-			// an older node refuses these two fields
-			.put("detach", this.detach ? Boolean.TRUE : null)
-			.put("repair", this.repair ? Boolean.TRUE : null)
+			.put("detach", this.detach)
+			.put("repair", this.repair)
 			.put("entrypoint", this.entrypoint)
 			.put("user", this.user)
 			.put("workdir", this.workdir)

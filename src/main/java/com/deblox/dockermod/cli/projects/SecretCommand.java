@@ -50,23 +50,12 @@ public final class SecretCommand implements Runnable {
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
 
-	/**
-	 * Returns the variables with which compose reads a project. An older node has no
-	 * secrets.
-	 */
+	/** Returns the variables with which compose reads a project. */
 	static Map<String, String> placeholders(NodeClient node, LocalProject project) {
 		DockerPath path = SECRETS.with("usage", false);
-		try {
-			// the name of the project costs a run of compose
-			return node.get(path).path("secrets").isEmpty() ? Map.of() : SecretPlaceholder
-				.variables(node.get(path.with("project", project.name())).findValuesAsString("name"));
-		}
-		catch (CommandException ex) {
-			if (node.lacksRoute("GET", path, ex)) {
-				return Map.of();
-			}
-			throw ex;
-		}
+		// the name of the project costs a run of compose
+		return node.get(path).path("secrets").isEmpty() ? Map.of() : SecretPlaceholder
+			.variables(node.get(path.with("project", project.name())).findValuesAsString("name"));
 	}
 
 	@Override
@@ -158,7 +147,6 @@ public final class SecretCommand implements Runnable {
 			@Mixin ListOptions output) {
 		Listing listing = output.listing(false, "Name",
 				List.of("Name", "Project", "Owner", "Changed", "By", "UsedBy", "OldValueIn"));
-		OwnedProjectOption.checkKnown(this.parent, owner);
 		JsonNode answer = find(project, owner);
 		for (JsonNode secret : answer.path("secrets")) {
 			listing.row(CliJson.text(secret, "name"), CliJson.text(secret, "project").replaceFirst("^$", "(all)"),
@@ -206,8 +194,7 @@ public final class SecretCommand implements Runnable {
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		return this.parent.node()
-			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "stores no secrets: upgrade it first");
+		return this.parent.node().exchange(method, path, body);
 	}
 
 	/** The options that say whose secret a name means. */

@@ -66,8 +66,8 @@ final class SentSnapshots {
 		this.project = project;
 		this.files = files;
 		this.node = node;
-		SnapshotLimit limit = files.trees().isEmpty() ? null : askLimit();
-		if (limit != null) {
+		if (!files.trees().isEmpty()) {
+			SnapshotLimit limit = askLimit();
 			// a large folder must not take the room of the others
 			files.trees()
 				.stream()
@@ -78,20 +78,9 @@ final class SentSnapshots {
 		}
 	}
 
-	private @Nullable SnapshotLimit askLimit() {
-		try {
-			JsonNode limit = ask(List.of()).path("limit");
-			return new SnapshotLimit(limit.path("files").asLong(0), limit.path("bytes").asLong(0));
-		}
-		catch (CommandException ex) {
-			if (ex.status() != ExitStatus.FAILED) {
-				throw ex;
-			}
-			this.files.trees()
-				.forEach(
-						(path) -> this.unsent.put(path, String.valueOf(ex.getMessage()).replaceFirst("^The ", "the ")));
-			return null;
-		}
+	private SnapshotLimit askLimit() {
+		JsonNode limit = ask(List.of()).path("limit");
+		return new SnapshotLimit(limit.path("files").asLong(0), limit.path("bytes").asLong(0));
 	}
 
 	private void add(Path path, LocalTree tree, SnapshotLimit limit) {
@@ -198,9 +187,9 @@ final class SentSnapshots {
 	private JsonNode ask(List<String> ids) {
 		ArrayNode body = JsonNodeFactory.instance.arrayNode();
 		ids.forEach(body::add);
-		return this.client.exchangeIfKnown("POST",
+		return this.client.exchange("POST",
 				DockerPath.of("cluster", "projects", this.project.name(), "blobs", "missing").with("node", this.node),
-				body, DryRun.TIME, "takes only a few small text files: upgrade it first");
+				body, DryRun.TIME);
 	}
 
 }

@@ -46,7 +46,7 @@ public final class StatusCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		ProjectRun named = this.project.read(this.parent, null);
+		ProjectRun named = this.project.open(this.parent, null);
 		String name = named.name();
 		JsonNode index = new IndexedContainers(this.parent.node()).read(
 				IndexedContainers.PATH.with("label", Labels.PROJECT + "=" + name),

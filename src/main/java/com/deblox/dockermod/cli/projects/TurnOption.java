@@ -22,22 +22,12 @@ final class TurnOption {
 	private int seconds = 600;
 
 	/**
-	 * Runs some work during the turn of this command. An older node gives no turns.
+	 * Runs some work during the turn of this command.
 	 * @param work gets the requests of the project, which then name the turn
 	 */
 	int during(ProjectRun run, @Nullable String node, boolean isRollback, ToIntFunction<ProjectRun> work) {
 		DockerPath path = run.path("turn", node).with("wait", this.seconds).with("rollback", isRollback);
-		BufferedReader lines;
-		try {
-			lines = run.open(path, JsonNodeFactory.instance.objectNode());
-		}
-		catch (CommandException ex) {
-			if (run.command().node().lacksRoute("POST", path, ex)) {
-				return work.applyAsInt(run);
-			}
-			throw ex;
-		}
-		try (lines) {
+		try (BufferedReader lines = run.open(path, JsonNodeFactory.instance.objectNode())) {
 			return work.applyAsInt(run.during(run.printUntil("turn", lines, "").asString("")));
 		}
 		catch (IOException | JacksonException ex) {

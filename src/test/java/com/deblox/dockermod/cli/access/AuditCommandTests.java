@@ -80,12 +80,6 @@ class AuditCommandTests {
 	}
 
 	@Test
-	void auditWhenTheAskedNodeIsOlderSaysSo() {
-		this.node.routes("").error(PATH, 404, "{\"error\": \"There is nothing at this path: actions go to POST /\"}");
-		assertThat(CommandResult.at(this.node, "audit").err()).contains("has an older version of DockerMod");
-	}
-
-	@Test
 	void textOfCallersCannotFakeARowOrControlTheTerminal() {
 		String hostile = "x\\n\\r\\u001b[2J\\u009b\\u202e\\u2028\\u00a0   root";
 		this.node.json(PATH, answer(REMOVAL.replace("shop-web-1", hostile).replace("@dev", "y".repeat(500)),

@@ -239,7 +239,7 @@ class LoginCommandTests {
 			other.error("/cluster/authority", 404, "{}");
 			other.error("/sign-in/device", 401, "{\"error\": \"Credentials are missing\"}");
 			assertThat(run("nodes", "--node", other.url()).status()).isZero();
-			assertThat(run("login", "--node", other.url()).err()).contains("offers no sign-in");
+			assertThat(run("login", "--node", other.url()).err()).contains("requires a token");
 			assertThat(other.requests).containsExactly("GET /cluster/nodes", "GET /cluster/authority",
 					"POST /sign-in/device");
 			assertThat(other.headers).noneMatch((headers) -> headers.containsKey("Authorization"));

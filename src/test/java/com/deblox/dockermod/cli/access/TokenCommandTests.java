@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
+import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -37,8 +38,8 @@ class TokenCommandTests {
 		assertThat(result).isEqualTo(new CommandResult(0, "eyJ.abc.def\n",
 				"This token of alice is valid until 2026-12-28T03:00:00Z, and cannot be shown again. "
 						+ "To revoke it: dockermod token revoke alice:0123456789ab\n"));
-		assertThat(CliJson.read(body.get()))
-			.isEqualTo(CliJson.read("{\"name\":\"alice\",\"role\":\"user\",\"days\":30,\"groups\":[\"dev\",\"ops\"]}"));
+		assertThat(CliJson.read(body.get())).isEqualTo(CliJson.read(
+				"{\"name\":\"alice\",\"role\":\"user\",\"days\":30,\"groups\":[\"dev\",\"ops\"],\"renewable\":false}"));
 	}
 
 	@Test
@@ -75,8 +76,11 @@ class TokenCommandTests {
 
 	@Test
 	void commandWhenTokenIsRevokedSaysWhoCanHelp() {
-		this.node.error("/cluster/nodes", 401, """
-				{"error": "This token of alice was revoked: send a token of the cluster", "statusCode": 401}""");
+		this.node.on("/cluster/nodes", (exchange) -> {
+			exchange.getResponseHeaders().set(ErrorCause.HEADER, ErrorCause.ENDED_TOKEN.name());
+			FakeNode.answer(exchange, 401, """
+					{"error": "This token of alice was revoked: send a token of the cluster", "statusCode": 401}""");
+		});
 		CommandResult result = CommandResult.with(Map.of("DOCKERMOD_NODE", this.node.url(), "DOCKERMOD_TOKEN", "eyJ"),
 				false, "nodes");
 		assertThat(result.err()).isEqualTo("This token of alice was revoked: ask an administrator for a new one\n");

@@ -47,8 +47,10 @@ class BackupCommandTests {
 	private final List<String> bodies = new CopyOnWriteArrayList<>();
 
 	private final FakeNode node = new FakeNode().on("/cluster/backups", (exchange) -> answer(exchange, ARCHIVE))
-		.on("/cluster/backups/restore", (exchange) -> answer(exchange,
-				"{\"dockerInstance\": \"node2\", \"volumes\": [\"db\", \"files\"], \"warnings\": [\"No folders\"]}"));
+		.json("/cluster/backups/result", "")
+		.on("/cluster/backups/restore", (exchange) -> answer(exchange, """
+				{"dockerInstance": "node2", "volumes": ["db", "files"], "warnings": ["No folders"],
+				"hosts": [{"dockerInstance": "node2", "volumes": ["db", "files"]}]}"""));
 
 	@TempDir
 	Path folder;

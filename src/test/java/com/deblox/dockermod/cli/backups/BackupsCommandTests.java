@@ -45,7 +45,7 @@ class BackupsCommandTests {
 
 	private final List<String> reports = new CopyOnWriteArrayList<>();
 
-	private final FakeNode node = new FakeNode().json("/cluster/backups/nightly", "{\"cluster\": \"c1\"}")
+	private final FakeNode node = new FakeNode().json("/cluster/backups/nightly", nightly("c1"))
 		.json("/cluster/backups/lease", "{\"acquired\": true}")
 		.json("/cluster/backups/export", STATE)
 		.json("/cluster/backups/result", "")
@@ -80,7 +80,8 @@ class BackupsCommandTests {
 		assertThat(run(4, "backups run --keep-weeks 0")).containsPattern("shop +incomplete");
 		serve(Arrays.copyOf(archive("{}"), 600));
 		assertThat(run(4, "backups run --keep-weeks 0")).contains("broke off");
-		assertThat(this.reports).hasSize(2)
+		assertThat(this.reports).filteredOn((report) -> !report.startsWith("{\"setup\""))
+			.hasSize(2)
 			.allMatch((report) -> report.contains("No complete backup was made of shop"));
 		assertThat(this.node.requests).doesNotContain("POST /cluster/backups/result");
 		assertThat(run(0, "backups -p shop --format {{.Time}}={{.Result}}"))
@@ -182,7 +183,7 @@ class BackupsCommandTests {
 				+ Files.writeString(this.folder.resolve("password"), password + "\n");
 		run(0, "backups setup " + access);
 		assertThat(run(0, "backups run --unless-done")).contains("has just saved everything");
-		this.node.json("/cluster/backups/nightly", "{\"cluster\": \"\"}");
+		this.node.json("/cluster/backups/nightly", nightly(""));
 		assertThat(run(1, "backups run")).contains("another cluster");
 
 		String address = HostAddress.outward(HostAddress.ofThisHost()).getFirst().address();
@@ -248,6 +249,11 @@ class BackupsCommandTests {
 			.run((words + " --directory " + this.folder).split(" ", -1));
 		assertThat(ended).as("%s: %s", words, out).isEqualTo(status);
 		return out.toString(StandardCharsets.UTF_8);
+	}
+
+	private static String nightly(String cluster) {
+		return """
+				{"cluster": "%s", "clusterHosts": {"daemons": {}, "members": [], "losses": []}}""".formatted(cluster);
 	}
 
 }

@@ -78,7 +78,7 @@ final class FakeBackupCluster implements AutoCloseable {
 	/** The last backup of each replaced host that a run has reported. */
 	final Map<String, Long> replacedWriters = new ConcurrentSkipListMap<>();
 
-	/** An older node does not name it. */
+	/** Empty if it has never answered. */
 	volatile String daemon;
 
 	private final String host;
@@ -130,9 +130,9 @@ final class FakeBackupCluster implements AutoCloseable {
 				this.id = "of-" + this.host;
 			}
 			return Map.of("cluster", this.id, "dockerInstance", this.host, "restored", subjects(this.restored),
-					"recovery", Map.of("at", this.recoveryTime, "awaited", subjects(this.awaited)),
-					this.daemon.isEmpty() ? "unknown" : "clusterHosts",
-					new ClusterHosts(Map.of(this.host, this.daemon), List.of(this.daemon), this.losses));
+					"recovery", Map.of("at", this.recoveryTime, "awaited", subjects(this.awaited)), "clusterHosts",
+					this.daemon.isEmpty() ? new ClusterHosts(Map.of(), List.of(), List.of())
+							: new ClusterHosts(Map.of(this.host, this.daemon), List.of(this.daemon), this.losses));
 		});
 		on("/cluster/backups/lease", (call) -> {
 			if (this.holder.isEmpty() || this.holder.equals(call.query("holder"))) {

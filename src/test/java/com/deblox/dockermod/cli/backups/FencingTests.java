@@ -229,7 +229,6 @@ class FencingTests {
 
 	private void restoreShop() {
 		this.cluster.node.json("/cluster/backups/restore", "{\"complete\": true, \"started\": true}");
-		this.cluster.node.json("/openapi", "{\"paths\": {\"/cluster/backups/restore\": {\"name\": \"dryRun\"}}}");
 		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
 		run(this.cluster, 0, "backups restore shop --at latest --replace");
 	}

@@ -135,15 +135,6 @@ class HourlyRunTests {
 	}
 
 	@Test
-	void olderNodeGetsNoReportThatItWouldTakeForANight() {
-		this.cluster.node.json("/cluster/backups/nightly", "{\"cluster\": \"of-a\"}");
-		this.cluster.node.requests.clear();
-		assertThat(this.host.run(1, "backups setup fake:storage")).contains("upgrade it first");
-		this.host.run(0, HOUR);
-		assertThat(this.cluster.node.requests).noneMatch((one) -> one.contains("/report"));
-	}
-
-	@Test
 	void oldResticIsRefusedByASetupAndGoesOnWhereItWorks() throws IOException {
 		this.host.env.put("VERSION", "0.12.1");
 		assertThat(this.host.run(1, "backups setup fake:storage")).contains("restic 0.12.1", "install 0.14 or later");

@@ -41,6 +41,8 @@ class ClusterNoticeTests {
 		String token = "{\"token\": \"%s\", \"renewal\": \"r\", \"issued\": \"2026-01-01T00:00:00Z\", \"expires\": \"2026-01-02T00:00:00Z\"}";
 		return node.cluster(name, name)
 			.json("/cluster/tokens/ann", "{}")
+			.json("/cluster/projects", "{}")
+			.json("/cluster/git", "{}")
 			.json("/sign-in/device", "{\"flow\": \"f\"}")
 			.json("/sign-in/end", "{}")
 			.json("/sign-in/poll", token.replace("%s", name))

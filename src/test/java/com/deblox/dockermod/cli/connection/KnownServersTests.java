@@ -96,7 +96,9 @@ class KnownServersTests {
 				""".replace("META", meta().toString()));
 		String rows = String.join(",", ROW.formatted("a", 1), ROW.formatted("b", 2), ROW.formatted("c", 3));
 		for (String host : HOSTS) {
-			FakeNode node = new FakeNode().json("/cluster/tokens/ann", "{}");
+			FakeNode node = new FakeNode().json("/cluster/tokens/ann", "{}")
+				.json("/cluster/projects", "{}")
+				.json("/cluster/git", "{}");
 			this.nodes.add(node);
 			this.laptop.write(host + "/port", String.valueOf(URI.create(node.url()).getPort()));
 			this.laptop.write(host + "/facts",
@@ -125,8 +127,8 @@ class KnownServersTests {
 			node.requests.clear();
 		}
 		assertThat(this.laptop.succeed(CHANGE)).isEqualTo("Cluster: shop at ssh://root@a (context shop)\n");
-		assertThat(node("a").requests).containsExactly("GET /cluster/authority", REQUEST,
-				"GET /cluster/projects?all=1");
+		assertThat(node("a").requests).containsExactly("GET /cluster/authority", REQUEST, "GET /cluster/projects?all=1",
+				"GET /cluster/git");
 		assertThat(node("b").requests).isEmpty();
 	}
 

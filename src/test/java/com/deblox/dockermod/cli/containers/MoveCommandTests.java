@@ -224,8 +224,6 @@ class MoveCommandTests {
 			.isEqualTo(new CommandResult(0, "node1 would roll back the move of shop to node2.\n", ""));
 		lists(0, status("running", "stopping", ", \"cancellable\": false"));
 		assertThat(move("--cancel shop --dry-run").err()).contains("cannot be cancelled at this step");
-		lists(0, PREPARING);
-		assertThat(move("--cancel shop --dry-run").err()).startsWith("node1 has an older version");
 		assertThat(this.node.requests).containsOnly("GET /cluster/moves");
 	}
 

@@ -204,17 +204,4 @@ class LogsCommandTests {
 			.isEqualTo(new CommandResult(4, "node2/old | one\nnode1/web | two\n", "it is cut\n"));
 	}
 
-	@Test
-	void logsWhenNodeIsOlderReadsThePresentContainers() {
-		container("web", "node1");
-		this.node.routes("").on("/cluster/logs", (exchange) -> {
-			boolean isKnown = exchange.getRequestURI().getQuery().equals("follow=true&container=node1/id-web");
-			FakeNode.answer(exchange, isKnown ? 200 : 400, isKnown ? line(1, "web", "one") : "{\"error\":\"unknown\"}");
-		});
-		CommandResult result = CommandResult.at(this.node, "logs", "-f", "web");
-		assertThat(result.status()).isZero();
-		assertThat(result.lines()).containsExactly("one");
-		assertThat(result.err()).contains("older version");
-	}
-
 }

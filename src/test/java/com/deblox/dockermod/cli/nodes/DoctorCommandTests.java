@@ -93,10 +93,10 @@ class DoctorCommandTests {
 		CommandResult refused = doctor("--test-webhook", "--json");
 		assertThat(refused.status()).isEqualTo(1);
 		assertThat(CliJson.read(refused.out()).path("webhookDelivered").asBoolean(true)).isFalse();
-		this.node.routes("").error("/cluster/webhook/test", 404, "{\"error\": \"There is nothing at this path\"}");
-		CommandResult older = doctor("--test-webhook");
-		assertThat(older.status()).isEqualTo(1);
-		assertThat(older.out()).contains("an older version of DockerMod").doesNotContain("took a test message");
+		this.node.error("/cluster/webhook/test", 403, "{\"error\": \"Only administrators may\"}");
+		CommandResult forbidden = doctor("--test-webhook");
+		assertThat(forbidden.status()).isEqualTo(1);
+		assertThat(forbidden.out()).contains("Only administrators may").doesNotContain("took a test message");
 	}
 
 	@Test

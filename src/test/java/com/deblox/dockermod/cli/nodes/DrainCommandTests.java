@@ -113,7 +113,7 @@ class DrainCommandTests {
 	@CsvSource({ "undrain,node1 takes new containers again.", "register,node1 is in the pool.",
 			"unregister,node1 is out of the pool." })
 	void nodeStateCommandsPostAndPrintResult(String word, String told) {
-		this.node.error("/cluster/nodes/node1/" + word, 204, "");
+		this.node.error("/cluster/nodes/node1/" + word, 204, "").json("/cluster/losses", "{\"parts\": []}");
 		assertThat(CommandResult.at(this.node, "nodes", word, "node1"))
 			.isEqualTo(new CommandResult(0, told + "\n", ""));
 		this.node.error("/cluster/nodes/other/" + word, 404,

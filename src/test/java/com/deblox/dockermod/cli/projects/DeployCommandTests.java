@@ -68,7 +68,7 @@ class DeployCommandTests {
 	void deployWhenFileNamesAnotherClusterSendsNothing() throws IOException {
 		this.user.write("../../model.json",
 				"{\"name\": \"shop\", \"x-dockermod\": {\"cluster\": [\"test\", \"staging\"]}, \"services\": {}}");
-		assertThat(this.user.deploy("--force").err()).contains("older version");
+		assertThat(this.user.deploy("--force").err()).contains("is not DockerMod");
 		this.user.node.cluster("production", "a");
 		assertThat(this.user.deploy("--force").err())
 			.startsWith("The compose file is for the cluster test or staging, and this cluster is production:");
@@ -115,25 +115,12 @@ class DeployCommandTests {
 	}
 
 	@Test
-	void deployWhenTheNodeGivesNoTurnsGoesOn() {
-		this.user.node.routes("").error(PATH + "turn", 404, "{\"error\": \"There is nothing at this path\"}");
-		assertThat(this.user.deploy().status()).isZero();
-	}
-
-	@Test
 	void deployWhenTheHostNamesABuiltImageOtherwiseBuildsNothing() throws IOException {
 		model("\"build\": {},");
 		this.user.preview("\"services\": " + PLAN + ",");
 		CommandResult result = this.user.deploy();
 		assertThat(result.err()).contains("built as 'registry.example.com/shop:2', and run 'shop:2'");
 		assertThat(result.out()).isEmpty();
-	}
-
-	@Test
-	void deployWhenTheHomeIsOlderRefusesOnlyWhatItWouldIgnore() {
-		this.user.node.json(PATH + "deploy/preview", "{\"dockerInstance\": \"node2\"}");
-		assertThat(this.user.deploy("--from-checkout").err()).contains("node2 has an older version", "--from-checkout");
-		assertThat(this.user.deploy().status()).isZero();
 	}
 
 	@Test
@@ -164,8 +151,6 @@ class DeployCommandTests {
 		assertThat(this.user.deploy("--force"))
 			.isEqualTo(new CommandResult(1, "Files: compose.yaml\n", "web is unhealthy\nno database\n"));
 		assertThat(this.user.sent("/accept").asBoolean()).isTrue();
-		this.user.node.routes("").error(PATH + "deploy/preview", 404, "{\"error\": \"There is nothing at this path\"}");
-		assertThat(this.user.deploy().err()).contains("older version of DockerMod, which lacks deploys: upgrade");
 		this.user.program("docker", "[ \"$2\" = version ] || { echo 'bad yaml' >&2; exit 1; }");
 		assertThat(this.user.deploy().err()).endsWith("fails for this project:\nbad yaml\n");
 		this.user.program("docker", "exit 1");
@@ -225,8 +210,8 @@ class DeployCommandTests {
 		assertThat(this.user.deploy().out()).contains("no rollback brings them back: big.sql, many");
 		assertThat(this.user.sent("/options/unsent/big.sql")).isNotEqualTo(digest);
 		this.user.preview("");
-		this.user.node.routes("").error(PATH + "blobs/missing", 404, "{\"error\": \"There is nothing at this path\"}");
-		assertThat(this.user.deploy().err()).contains("logo.png cannot be sent, because the node at", "older version");
+		this.user.node.error(PATH + "blobs/missing", 409, "{\"error\": \"The disk is full\"}");
+		assertThat(this.user.deploy().err()).isEqualTo("The disk is full\n");
 	}
 
 	@Test
@@ -262,8 +247,9 @@ class DeployCommandTests {
 		this.user.variables.put("DOCKER_CONTEXT", "other");
 		CommandResult result = this.user.deploy("-p", "shop");
 		assertThat(result.out())
-			.contains("--project-name=shop build\n", "DOCKER_HOST=" + this.user.node.url().replace("http", "tcp"),
-					"DOCKER_BUILDKIT=0", "\"Authorization\":\"Bearer secret\"", "\"proxies\"")
+			.contains("--project-name=shop --file=", ".json build\n",
+					"DOCKER_HOST=" + this.user.node.url().replace("http", "tcp"), "DOCKER_BUILDKIT=0",
+					"\"Authorization\":\"Bearer secret\"", "\"proxies\"")
 			.doesNotContain("DOCKER_CONTEXT", "currentContext");
 		assertThat(result.lines()).filteredOn((line) -> line.startsWith("DOCKER_CONFIG="))
 			.singleElement()
@@ -328,9 +314,7 @@ class DeployCommandTests {
 	}
 
 	@Test
-	void deployWhenTheNodeIgnoresThatTheFolderHasMovedIsRefused() {
-		this.user.node.json(PATH + "deploy/preview", "{\"dockerInstance\": \"node2\"}");
-		assertThat(this.user.deploy("--folder-moved", "--force").err()).contains("cannot deploy with --folder-moved");
+	void deployWhenTheFolderHasMovedAndIsOnlyACheckoutIsWrongUsage() {
 		assertThat(this.user.deploy("--folder-moved", "--from-checkout").status()).isEqualTo(2);
 		assertThat(this.user.deploys).isEmpty();
 	}

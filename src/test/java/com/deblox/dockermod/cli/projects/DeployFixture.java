@@ -69,8 +69,7 @@ public final class DeployFixture implements AutoCloseable {
 	}
 
 	void preview(String fields) {
-		this.node.json(PATH + "deploy/preview",
-				"{" + fields + "\"readsHostFiles\": true, \"dockerInstance\": \"node2\"}");
+		this.node.json(PATH + "deploy/preview", "{" + fields + "\"dockerInstance\": \"node2\"}");
 	}
 
 	void answer(String verb, String lines) {

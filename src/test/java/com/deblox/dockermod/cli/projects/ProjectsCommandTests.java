@@ -108,11 +108,8 @@ class ProjectsCommandTests {
 	}
 
 	@Test
-	void purgeForAnOwnerNamesANodeThatIsTooOld() {
-		this.node.json("/openapi", "{}").json(PATH + "purge/preview", "{}");
-		assertThat(run("purge shop --owner ann --yes").err()).contains("older version");
-		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
-		this.node.json("/openapi", "{\"components\": {\"parameters\": {\"projectOwner\": {}}}}");
+	void purgeForAnOwnerNamesThatOwner() {
+		this.node.json(PATH + "purge/preview", "{}");
 		assertThat(run("purge ann/shop --dry-run").status()).isZero();
 		assertThat(this.node.requests.getLast()).isEqualTo("POST " + PATH + "purge/preview?owner=ann&volumes=false");
 	}
