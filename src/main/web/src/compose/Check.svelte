@@ -5,6 +5,7 @@
   import LimitsPreview from '../people/LimitsPreview.svelte';
   import { needsOfProject } from '../people/project-needs';
   import Findings from '../projects/Findings.svelte';
+  import { findingsOf } from '../projects/findings';
   import Plan from '../projects/Plan.svelte';
   import type { Checked } from '../projects/types';
   import { count } from '../shared/format';
@@ -47,7 +48,7 @@
     return services && untrack(() => needsOfProject(project.name, project.files, services));
   });
   const isHostUp = $derived(nodes.isUp(project.host));
-  const lacksVariables = $derived(/variable is not set|required variable/.test(error + checked?.warnings) && !('.env' in project.files));
+  const lacksVariables = $derived((/variable is not set|required variable/.test(error + checked?.warnings) || findingsOf(checked).some(({ kind }) => kind === 'unset-variable')) && !('.env' in project.files));
   const missing = $derived(missingIn(error + checked?.objections) ?? (lacksVariables ? '.env' : undefined));
 
   $effect(() => {
@@ -71,7 +72,7 @@
       try {
         checked = await node.json<Checked>(path, { method: 'POST', body, signal: outdated.signal });
         [isValid, error] = [!isTaken, ''];
-        project.objections = checked.objections;
+        project.findings = findingsOf(checked);
       } catch (failure) {
         if (!outdated.signal.aborted) {
           [checked, error] = [undefined, (failure as Error).message];
@@ -94,7 +95,7 @@
   {:else if checked}
     <Plan steps={checked.services} />
     {#if project.pulls}<p class="soft">A newer image also recreates its service.</p>{/if}
-    <Findings {checked} anyway="Deploy anyway" bind:isAccepted={() => project.isAccepted, (isOn) => (project.accepted = isOn ? project.objections : [])} />
+    <Findings findings={project.findings} bind:accepted={() => project.accepted, (texts) => (project.accepted = texts)} />
     <LimitsPreview {needs} project={project.name} {owner} />
     {#if project.name}
       <details class="soft">

@@ -1,5 +1,7 @@
 import { node } from '../api/node.svelte';
+import { acceptance, allAccepted } from '../projects/findings';
 import { type Run, statesOf } from '../projects/run';
+import type { Finding } from '../projects/types';
 import { type Files, MAIN, OPTIONS, snapshotsIn } from './files';
 
 interface Opened {
@@ -28,8 +30,8 @@ export class Project {
   recreate = $state(false);
   /** Whether the deploy pulls the newest image of each tag, and not only the missing ones. */
   pulls = $state(false);
-  /** The objections of the last check, and those that the person has accepted. */
-  objections = $state.raw<string[]>([]);
+  /** The findings of the last check, and the texts of those that the person has accepted. */
+  findings = $state.raw<Finding[]>([]);
   accepted = $state.raw<string[]>([]);
   /** The files as the cluster has them. */
   saved = $state.raw<Files>({});
@@ -57,7 +59,7 @@ export class Project {
   }
 
   get isAccepted(): boolean {
-    return this.objections.every((objection) => this.accepted.includes(objection));
+    return allAccepted(this.findings, this.accepted);
   }
 
   get isRunning(): boolean {
@@ -145,14 +147,14 @@ export class Project {
   /** Deploys the files of the editor, and calls back when the host has accepted them. Throws its refusal. */
   async deploy(onaccepted?: () => void): Promise<void> {
     const [{ verb, body }, files] = [this.order, { ...this.files }];
-    const accept = this.objections.length > 0 && this.isAccepted && { accept: true };
+    const accept = acceptance(this.findings, this.accepted);
     if (verb === 'deploy' && differ((await this.read()).files, this.saved)) {
       throw new Error('Somebody has changed the files since you opened them: copy your changes, and open the project again.');
     }
     await this.start('deploy', this.path(verb), { ...body, ...accept }, () => {
       this.saved = files;
       this.recreate = this.pulls = false;
-      this.objections = this.accepted = [];
+      [this.findings, this.accepted] = [[], []];
       onaccepted?.();
     });
     // after a failure the node may have the former files again, and the editor keeps the rejected ones
@@ -160,8 +162,8 @@ export class Project {
   }
 
   /** Returns to the files and the images of an earlier deploy. */
-  async rollBack(to: number, accept: boolean, onaccepted: () => void): Promise<void> {
-    await this.start('rollback', this.path('rollback', { to: String(to) }), { accept }, onaccepted);
+  async rollBack(to: number, accept: ReturnType<typeof acceptance>, onaccepted: () => void): Promise<void> {
+    await this.start('rollback', this.path('rollback', { to: String(to) }), accept, onaccepted);
     await this.refresh();
   }
 

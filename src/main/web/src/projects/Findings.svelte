@@ -1,19 +1,34 @@
 <script lang="ts">
   import Warning from '../shared/Warning.svelte';
-  import type { Checked } from './types';
+  import type { Finding } from './types';
 
-  let { checked, isAccepted = $bindable(), anyway }: { checked: Checked; isAccepted: boolean; anyway: string } = $props();
+  let { findings, accepted = $bindable() }: { findings: Finding[]; accepted: string[] } = $props();
 
   const LONGEST = 110;
 
+  const acceptable = $derived(findings.filter(({ level }) => level !== 'warning'));
+  const kinds = $derived([...new Set(acceptable.map(({ kind }) => kind))]);
+
   /** The beginning of a finding says what is wrong, and the rest what follows from it. */
   const headOf = (text: string) => (text.length > LONGEST ? (/^.{20,}?(?=[:.] |, (?:so|because) )/.exec(text)?.[0] ?? text) : text);
+
+  function choose(texts: string[], isOn: boolean): void {
+    accepted = [...accepted.filter((text) => !texts.includes(text)), ...(isOn ? texts : [])];
+  }
 </script>
 
-{#each [...checked.objections, ...checked.warnings] as text, i (i)}
-  {@const tone = checked.objections.includes(text) ? 'bad' : 'warn'}
+{#snippet shown({ level, text }: Finding)}
+  {@const tone = level === 'objection' ? 'bad' : 'warn'}
   {#if headOf(text) === text}<Warning {tone} {text} />{:else}<Warning {tone} text="{headOf(text)}.">{text}</Warning>{/if}
+{/snippet}
+
+{#each kinds as kind (kind)}
+  {@const ofKind = acceptable.filter((finding) => finding.kind === kind)}
+  {@const texts = ofKind.map(({ text }) => text)}
+  {#each ofKind as finding, i (i)}{@render shown(finding)}{/each}
+  <label class="bar">
+    <input type="checkbox" bind:checked={() => texts.every((text) => accepted.includes(text)), (isOn) => choose(texts, isOn)} />
+    Accept {kind || 'all objections'}
+  </label>
 {/each}
-{#if checked.objections.length}
-  <label class="bar"><input type="checkbox" bind:checked={isAccepted} /> {anyway}</label>
-{/if}
+{#each findings.filter(({ level }) => level === 'warning') as finding, i (i)}{@render shown(finding)}{/each}

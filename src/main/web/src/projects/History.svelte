@@ -77,6 +77,7 @@
         {#if before || deploy.failed}
           {#each Object.entries(deploy.changes ?? {}) as [service, change] (service)}<div><strong>{service}</strong> <span class="soft">· {change}</span></div>{/each}
         {/if}
+        {#each deploy.findings ?? [] as { kind, text, accepted }, i (i)}<div><strong>{accepted ? 'Accepted' : 'Not accepted'} {kind}</strong> <span class="soft">· {text}</span></div>{/each}
         {#if logged[deploy.number]}<DeployLogs {project} number={deploy.number} />{/if}
         {#if before && compared[deploy.number]}<DeployFiles {project} before={before.number} after={deploy.number} />{/if}
       </li>

@@ -5,6 +5,7 @@
   import Dialog from '../shared/Dialog.svelte';
   import Warning from '../shared/Warning.svelte';
   import Findings from './Findings.svelte';
+  import { acceptance, allAccepted, findingsOf } from './findings';
   import Plan from './Plan.svelte';
   import type { Checked, Deployed } from './types';
 
@@ -12,7 +13,9 @@
 
   let checked = $state.raw<Checked>();
   let error = $state('');
-  let isAccepted = $state(false);
+  let accepted = $state.raw<string[]>([]);
+
+  const findings = $derived(findingsOf(checked));
 
   const fail = (failure: Error) => (error = failure.message);
 
@@ -26,14 +29,14 @@
     <p>The project gets the files and the images that it had then. The data in its volumes stays as it is now.</p>
     {#if checked}
       <Plan steps={checked.services} />
-      <Findings {checked} bind:isAccepted anyway="Roll back anyway" />
+      <Findings {findings} bind:accepted />
     {:else if !error}
       <p class="soft" role="status">Comparing it with what runs now …</p>
     {/if}
     {#if error}<Warning tone="bad" text={error} />{/if}
   </div>
   {#snippet buttons()}
-    <button class="main" disabled={!checked || project.isRunning || (checked.objections.length > 0 && !isAccepted)} onclick={() => project.rollBack(deploy.number, isAccepted, onstarted).catch(fail)}>Roll back</button>
+    <button class="main" disabled={!checked || project.isRunning || !allAccepted(findings, accepted)} onclick={() => project.rollBack(deploy.number, acceptance(findings, accepted), onstarted).catch(fail)}>Roll back</button>
   {/snippet}
 </Dialog>
 

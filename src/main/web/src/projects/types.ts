@@ -11,12 +11,20 @@ export interface Step {
   changes?: string[];
 }
 
+export interface Finding {
+  /** Empty from a node of the release, which accepts only all objections at once. */
+  kind: string;
+  level: 'objection' | 'problem' | 'warning';
+  text: string;
+}
+
 export interface Checked {
   dockerInstance: string;
   folder: string;
   services: Step[];
   warnings: string[];
   objections: string[];
+  findings?: Finding[];
 }
 
 /** A project whose files the cluster keeps. */
@@ -48,6 +56,7 @@ export interface Deployed {
   commit?: string;
   /** What has changed in each service. */
   changes?: Record<string, string>;
+  findings?: { kind: string; text: string; accepted: boolean }[];
   failed?: boolean;
   /** Why it has failed, or is incomplete. */
   error?: string;

@@ -58,9 +58,9 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await page.locator('input[type=file]').setInputFiles({ name: 'docker-compose.yml', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${FILE}`) });
   await page.getByRole('button', { name: 'Add web.env' }).click();
   await page.getByLabel('Text of web.env').fill('GREETING=<b>hello</b>');
-  await page.getByLabel('Deploy anyway').check();
+  await page.getByLabel('Accept missing-file').check();
   await deploy(page).click({ trial: true });
-  await page.getByLabel('Deploy anyway').uncheck();
+  await page.getByLabel('Accept missing-file').uncheck();
   assert.ok(await deploy(page).isDisabled());
   await page.getByRole('button', { name: 'Add httpd.conf' }).click();
   await page.getByLabel('Text of httpd.conf').fill('A:*');

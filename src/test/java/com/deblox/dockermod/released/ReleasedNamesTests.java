@@ -8,6 +8,7 @@ import com.deblox.dockermod.DockerModApplication;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.Operations;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.events.EventKind;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,11 @@ class ReleasedNamesTests {
 	@Test
 	void eventsExist() throws IOException {
 		Released.assertListed("events", Stream.of(EventKind.values()).map(EventKind::label));
+	}
+
+	@Test
+	void kindsOfObjectionsExist() throws IOException {
+		Released.assertListed("objections", FindingKind.objections().map(FindingKind::label));
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 /**
- * The checks of {@code dockermod doctor}, and what they find.
+ * The checks of {@code dockermod doctor}, what they find, and the kinds of findings of a
+ * deploy.
  * <p>
  * They lie in {@code base} because each feature brings its own checks, and a feature
  * cannot use the front end {@code doctor}.

@@ -13,6 +13,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.IntendedCluster;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -76,8 +77,8 @@ public final class DeployCommand implements Callable<Integer> {
 	@Option(names = "--force-recreate", description = "Also replace the containers that have not changed")
 	private boolean recreate;
 
-	@Option(names = "--force", description = "Go on in spite of objections, and of files that cannot be sent")
-	private boolean force;
+	@Mixin
+	private AcceptOptions accept = new AcceptOptions();
 
 	@Option(names = "--folder-moved",
 			description = "Make this folder the project's folder, after you have moved it with its data on the host")
@@ -140,8 +141,7 @@ public final class DeployCommand implements Callable<Integer> {
 		new Checkout(this.parent.environment(), project.directory()).findCommit()
 			.ifPresent((commit) -> request.withObjectProperty("options").put("commit", commit));
 		request.put("pull", Objects.requireNonNullElse(this.pull, Pull.ALWAYS).toString())
-			.put("recreate", this.recreate)
-			.put("accept", this.force);
+			.put("recreate", this.recreate);
 		built.forEach(request.putArray("built")::add);
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow)
 			.of(Stream.concat(project.imagesWithout(built).stream(), tasks.pulledImages()).toList()));
@@ -200,7 +200,8 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 	}
 
-	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, JsonNode request) {
+	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built,
+			ObjectNode request) {
 		ObjectNode options = request.withObjectProperty("options");
 		SentSnapshots snapshots = new SentSnapshots(this.parent.node(), project, files, this.node);
 		snapshots.addTo(options, false);
@@ -244,7 +245,7 @@ public final class DeployCommand implements Callable<Integer> {
 	}
 
 	/** Only the node knows whether it needs the files that cannot be sent. */
-	private JsonNode preview(ProjectRun run, JsonNode request, DeployFiles files, List<String> problems) {
+	private JsonNode preview(ProjectRun run, ObjectNode request, DeployFiles files, List<String> problems) {
 		JsonNode preview;
 		try {
 			preview = run.preview("deploy", this.node, null, request);
@@ -259,15 +260,9 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		List<String> missing = isSameFolder ? List.of() : problems;
-		List<String> objections = Stream.concat(missing.stream(), CliJson.texts(preview, "objections").stream())
-			.toList();
-		if (!objections.isEmpty() && !this.force) {
-			throw new CommandException(ExitStatus.FAILED,
-					String.join("\n", objections) + "\nNothing has changed. To accept all of the above, "
-							+ (this.ofPush
-									? "deploy this commit by hand with --force, and then run 'dockermod git resume'"
-									: "add --force"));
-		}
+		this.accept.check(preview, Map.of(FindingKind.UNDELIVERED_FILE, missing),
+				this.ofPush ? "deploy this commit by hand with %s, and then run 'dockermod git resume'" : "add %s",
+				request);
 		missing.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
 		return preview;
 	}

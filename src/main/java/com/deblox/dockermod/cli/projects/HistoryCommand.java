@@ -29,7 +29,7 @@ public final class HistoryCommand implements Runnable {
 	private Invocation parent;
 
 	@Parameters(arity = "0..1", paramLabel = "NUMBER",
-			description = "Print what this deploy has changed, and the output of a failed one")
+			description = "Print what this deploy has changed and accepted, and the output of a failed one")
 	private @Nullable Integer number;
 
 	@Mixin
@@ -90,15 +90,25 @@ public final class HistoryCommand implements Runnable {
 			.toList();
 	}
 
+	private static List<String> findings(JsonNode deploy) {
+		return deploy.path("findings")
+			.valueStream()
+			.map((one) -> (one.path("accepted").asBoolean(false) ? "Accepted " : "Not accepted ") + text(one, "kind")
+					+ ": " + text(one, "text"))
+			.toList();
+	}
+
 	static void show(JsonNode deploys, int number, Invocation command) {
 		JsonNode deploy = deploys.valueStream()
 			.filter((one) -> one.path("number").asInt(0) == number)
 			.findFirst()
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, "The cluster has no deploy " + number
 					+ " of this project: 'dockermod history' shows those that it has"));
-		Stream.of("Deploy " + number + " by " + TextFormat.author(deploy) + " at " + text(deploy, "time")
-				+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + note(deploy).replaceFirst(".+", " ($0)"),
-				String.join("\n", changes(deploy)), text(deploy, "log"), text(deploy, "error"))
+		Stream
+			.of("Deploy " + number + " by " + TextFormat.author(deploy) + " at " + text(deploy, "time")
+					+ text(deploy, "commit").replaceFirst(".+", ", commit $0")
+					+ note(deploy).replaceFirst(".+", " ($0)"), String.join("\n", changes(deploy)),
+					String.join("\n", findings(deploy)), text(deploy, "log"), text(deploy, "error"))
 			.filter((part) -> !part.isEmpty())
 			.forEach(command.out()::printNow);
 	}

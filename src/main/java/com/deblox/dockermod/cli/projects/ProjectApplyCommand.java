@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.bytes.SavedText;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -25,6 +26,7 @@ import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -69,8 +71,8 @@ final class ProjectApplyCommand implements Callable<Integer> {
 	@Option(names = "--force-recreate", description = "Also replace the containers that have not changed")
 	private boolean recreate;
 
-	@Option(names = "--force", description = "Go on in spite of the objections of the check")
-	private boolean force;
+	@Mixin
+	private AcceptOptions accept = new AcceptOptions();
 
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
@@ -86,13 +88,10 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		ProjectRun run = new ProjectRun(command, this.name);
 		JsonNode check = command.node().exchange("POST", run.path("check", home), draft, DryRun.TIME);
 		printPlan(opened, draft, check, command.out());
-		checkObjections(opened, check);
+		this.accept.check(check, Map.of(FindingKind.OTHER_PROJECT, findUnknownProject(opened, check)), "add %s", draft);
 		if (this.dryRun) {
 			run.printWarnings(check);
 			return ExitStatus.SUCCESS;
-		}
-		if (!check.path("objections").isEmpty()) {
-			draft.put("accept", true);
 		}
 		run.follow("up", home, draft);
 		command.out().printNow("The project " + this.name + " is applied on " + home + ".");
@@ -189,14 +188,13 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		plan.print(check.path("services"), out);
 	}
 
-	private void checkObjections(JsonNode opened, JsonNode check) {
-		List<String> objections = new ArrayList<>(CliJson.texts(check, "objections"));
-		if (opened.path("files").isEmpty() && check.path("services")
+	private List<String> findUnknownProject(JsonNode opened, JsonNode check) {
+		return (opened.path("files").isEmpty() && check.path("services")
 			.valueStream()
-			.anyMatch((step) -> List.of("remove", "recreate").contains(text(step, "action")))) {
-			objections.add("A project " + this.name + " runs already, from files that the cluster does not have.");
-		}
-		ProjectRun.checkObjections(objections, this.force);
+			.anyMatch((step) -> List.of("remove", "recreate").contains(text(step, "action")))) ? List.of("A project "
+					+ this.name
+					+ " runs already, from files that the cluster does not have: choose another name, or deploy from its folder.")
+					: List.of();
 	}
 
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -84,13 +83,6 @@ public record ProjectRun(Invocation command, String name, @Nullable String owner
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
 		return this.command.node().exchange(method, path, body, DryRun.TIME);
-	}
-
-	static void checkObjections(List<String> objections, boolean force) {
-		if (!objections.isEmpty() && !force) {
-			throw new CommandException(ExitStatus.FAILED,
-					String.join(" ", objections) + " Nothing has changed. To go on all the same, add --force");
-		}
 	}
 
 	void printPlan(JsonNode preview) {

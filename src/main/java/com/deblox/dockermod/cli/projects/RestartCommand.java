@@ -45,8 +45,8 @@ public final class RestartCommand implements Callable<Integer> {
 			description = "The home of the project, if several nodes have the name")
 	private @Nullable String node;
 
-	@Option(names = "--force", description = "Go on in spite of objections")
-	private boolean force;
+	@Mixin
+	private AcceptOptions accept = new AcceptOptions();
 
 	@Mixin
 	private TurnOption turn = new TurnOption();
@@ -77,12 +77,12 @@ public final class RestartCommand implements Callable<Integer> {
 			.valueStream()
 			.map((image) -> image.asString(""))
 			.toList();
-		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
+		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(images));
 		this.services.forEach(request.putArray("services")::add);
 		JsonNode preview = this.parent.node()
 			.exchange("POST", run.previewPath("restart", this.node), request, DryRun.TIME);
-		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
+		this.accept.check(preview, request);
 		if (this.dryRun) {
 			run.printPlan(preview);
 			run.printWarnings(preview);

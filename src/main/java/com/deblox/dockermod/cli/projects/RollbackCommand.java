@@ -9,7 +9,6 @@ import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DockerLogins;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +66,8 @@ public final class RollbackCommand implements Callable<Integer> {
 			description = "The home of the project, if several nodes have the name")
 	private @Nullable String node;
 
-	@Option(names = "--force", description = "Go on in spite of objections")
-	private boolean force;
+	@Mixin
+	private AcceptOptions accept = new AcceptOptions();
 
 	@Mixin
 	private TurnOption turn = new TurnOption();
@@ -96,7 +95,7 @@ public final class RollbackCommand implements Callable<Integer> {
 
 	private int rollBack(ProjectRun run) {
 		JsonNode deploys = run.deploys(this.node);
-		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
+		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		request.set("logins",
 				new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(imagesOfTarget(deploys)));
 		this.skipped.forEach((init) -> request.withArrayProperty("skip").add(init));
@@ -107,7 +106,7 @@ public final class RollbackCommand implements Callable<Integer> {
 				.printNow("Back to deploy " + text(deploy, "number") + ", by " + TextFormat.author(deploy) + " "
 						+ TextFormat.ago(deploy.path("time"), this.parent.environment().clock().instant())
 						+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + "."));
-		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
+		this.accept.check(preview, request);
 		if (this.dryRun) {
 			run.printPlan(preview);
 			run.printWarnings(preview);

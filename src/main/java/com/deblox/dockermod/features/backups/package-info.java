@@ -9,11 +9,13 @@
  * {@code dockermod.helper.stopped} and {@code dockermod.helper.restore} are stored
  * formats, which every later version must read.
  */
-@ApplicationModule(id = "backups", allowedDependencies = { "projects", "moves", "membership", "provisioning", "index",
-		"placement", "routing", "membership", "observability", "rest", "security", "web", "archive", "bytes", "client",
-		"docker", "engine", "formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions",
-		"deploys :: output", "helpers", "projectfiles", "recreation", "holds", "filesnapshots", "secrets", "compose",
-		"replication", "settings", "problems", "updates", "rights", "images", "losses", "deploys :: runs" })
+@ApplicationModule(id = "backups",
+		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
+				"membership", "observability", "rest", "security", "web", "archive", "bytes", "client", "docker",
+				"engine", "findings", "formats", "labels", "linux", "storage", "tasks", "deploys",
+				"deploys :: extensions", "deploys :: output", "helpers", "projectfiles", "recreation", "holds",
+				"filesnapshots", "secrets", "compose", "replication", "settings", "problems", "updates", "rights",
+				"images", "losses", "deploys :: runs" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Turns mounted files into configs with content, which compose copies into the container.
  * Only a project with a host that cannot mount them gets copies. The node refuses a copy
- * that the container would not see, and warns if it behaves unlike a mount.
+ * that the container would not see, and reports one that behaves unlike a mount.
  *
  * @param obstacle the reason why a host cannot use {@link FileVolumes}
  */
@@ -28,7 +28,7 @@ record FileCopies(ComposeModel model, String obstacle) {
 	private static final List<String> OF_DOCKER = List.of("/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/dev",
 			"/proc", "/sys");
 
-	void add(MountedFiles.Use use, Consumer<String> warn) {
+	void add(MountedFiles.Use use, Consumer<String> report) {
 		ObjectNode service = (ObjectNode) this.model.entry("services", use.service());
 		ComposeService view = this.model.service(use.service());
 		String target = path(ComposeText.of(use.entry().path("target")));
@@ -46,10 +46,11 @@ record FileCopies(ComposeModel model, String obstacle) {
 					+ ": upgrade that host, or choose another path");
 		}
 		if (UnixPaths.isIn(target, targets(view, (mount) -> mount.isVolume() || mount.isBind()).toList())) {
-			warn.accept(gets + "The copy replaces " + target + " in the volume or folder that has this path.");
+			report.accept(gets + "The copy replaces " + target
+					+ " in the volume or folder that has this path: mount the file elsewhere.");
 		}
 		else if (use.isWritable()) {
-			warn.accept(
+			report.accept(
 					gets + "A new container loses what the service writes into it. Add :ro, or use a volume for data.");
 		}
 		// the name depends on the content, so that compose notices a change

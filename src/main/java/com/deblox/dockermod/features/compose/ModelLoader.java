@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.formats.ModelDigest;
@@ -26,6 +27,7 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
@@ -43,6 +45,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ModelLoader {
 
 	private static final Pattern LOG_LINE = Pattern.compile("time=\"[^\"]*\" level=\\w+ msg=\"(.*)\".*");
+
+	/** Only compose knows which variables have neither a value nor a default. */
+	private static final Pattern UNSET = Pattern.compile("The \"(\\w+)\" variable is not set.*");
 
 	private static final Pattern VARIABLE = Pattern.compile("\\w+");
 
@@ -63,7 +68,10 @@ public final class ModelLoader {
 
 	private final Caller caller;
 
-	private final Set<String> warnings = new LinkedHashSet<>();
+	/** The lines that compose has logged. */
+	private final Set<String> notes = new LinkedHashSet<>();
+
+	private final Findings findings = new Findings();
 
 	private final Map<String, String> unusable = new TreeMap<>();
 
@@ -111,14 +119,15 @@ public final class ModelLoader {
 		ObjectNode read = parse(files);
 		this.asRead = ModelDigest.settings(read);
 		ComposeModel model = modelOf(read);
-		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
-		this.warnings.addAll(new ModelCheck(model.allServices().toList()).run(files.containsKey(DeployOptions.FILE)));
-		this.warnings.addAll(complete(model, mounted));
+		new TextMistakes(files, this.layout).warnings().forEach(this.findings.of(FindingKind.MISREAD_ENV_FILE));
+		new ModelCheck(model.allServices().toList()).run(files.containsKey(DeployOptions.FILE))
+			.forEach(this.findings.of(FindingKind.UNBUILT_IMAGE));
+		this.findings.addAll(complete(model, mounted));
 		model.secrets()
 			.variables()
 			.stream()
 			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout))
-			.forEach((name) -> this.warnings.add("The cluster's secret " + name
+			.forEach((name) -> this.findings.report(FindingKind.SHADOWED_SECRET, "The cluster's secret " + name
 					+ " counts, and not the value in your env file: delete that line. The history keeps that file, so give the secret another value."));
 		if (!model.services().keySet().containsAll(existing)) {
 			config("", AllProfiles.OPTION, "--services").lines().forEach(model::keep);
@@ -140,10 +149,9 @@ public final class ModelLoader {
 		return model;
 	}
 
-	/** Gives a model its files and its secrets, and returns warnings. */
-	private List<String> complete(ComposeModel model, List<MountedFile> mounted)
-			throws IOException, InterruptedException {
-		List<String> found = new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : this.files,
+	/** Gives a model its files and its secrets, and returns what it finds. */
+	private Findings complete(ComposeModel model, List<MountedFile> mounted) throws IOException, InterruptedException {
+		Findings found = new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : this.files,
 				mounted)
 			.embed(this.hosts);
 		model.setVariables(valuesOf(model.neededVariables()));
@@ -155,9 +163,9 @@ public final class ModelLoader {
 	}
 
 	private InactiveServices readInactive(ObjectNode active) {
-		Set<String> ofActive = Set.copyOf(this.warnings);
+		Set<String> ofActive = Set.copyOf(this.notes);
 		InactiveServices found = InactiveServices.read(active, new AllProfiles((words) -> config("", words)));
-		this.warnings.retainAll(ofActive);
+		this.notes.retainAll(ofActive);
 		if (mentions(Labels.SCHEDULE)) {
 			found.errors().forEach((service, error) -> {
 				throw BadRequests
@@ -211,8 +219,24 @@ public final class ModelLoader {
 		return this.asRead;
 	}
 
-	public Set<String> warnings() {
-		return this.warnings;
+	/** Returns what the loader and compose have found so far. */
+	public Findings findings() {
+		for (String note : this.notes) {
+			Matcher unset = UNSET.matcher(note);
+			if (unset.matches()) {
+				this.findings.report(FindingKind.UNSET_VARIABLE, describeUnset(unset.group(1)));
+			}
+			else {
+				this.findings.report(FindingKind.COMPOSE_NOTE, note);
+			}
+		}
+		return this.findings;
+	}
+
+	private static String describeUnset(String name) {
+		return "The variable " + name
+				+ " is not set, so it is empty: set it in .env, or with 'dockermod secret set'. Write ${" + name
+				+ ":-} if it may be empty, and $$ for a dollar sign.";
 	}
 
 	/** Returns the hash by which compose notices a change, for each service. */
@@ -306,7 +330,7 @@ public final class ModelLoader {
 		List<String> errors = new ArrayList<>();
 		this.workspace.outside(output.messages().replace(this.workspace.inside(this.layout.folder() + "/"), "./"))
 			.lines()
-			.forEach((line) -> (LOG_LINE.matcher(line).matches() ? this.warnings : errors).add(plain(line)));
+			.forEach((line) -> (LOG_LINE.matcher(line).matches() ? this.notes : errors).add(plain(line)));
 		if (!output.succeeded()) {
 			String error = String.join("\n", errors);
 			List<String> lines = new ArrayList<>(List.of(SecretPlaceholder.explain(withRemedy(error))));

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -25,6 +26,7 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.filesnapshots.SnapshotId;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -59,7 +61,7 @@ final class MountedFiles {
 	/** The contents of the files, by their paths on the host. */
 	private final Map<String, String> files = new TreeMap<>();
 
-	private final List<String> warnings = new ArrayList<>();
+	private final Findings findings = new Findings();
 
 	private final DeployOptions options;
 
@@ -87,8 +89,8 @@ final class MountedFiles {
 		this.files.remove(Path.of(model.folder(), DeployOptions.FILE).toString());
 	}
 
-	/** Replaces the mounts of project files in the model, and returns warnings. */
-	List<String> embed(FileHosts hosts) {
+	/** Replaces the mounts of project files in the model, and returns what it finds. */
+	Findings embed(FileHosts hosts) {
 		List<Use> uses = new ArrayList<>();
 		this.model.services().forEach((name, service) -> {
 			uses.addAll(take(service, "volumes", (mount) -> ofBind(name, new ComposeMount(mount))));
@@ -109,10 +111,10 @@ final class MountedFiles {
 						spans));
 			}
 			else {
-				new FileCopies(this.model, obstacle).add(use, this.warnings::add);
+				new FileCopies(this.model, obstacle).add(use, this.findings.of(FindingKind.UNSAVED_WRITES));
 			}
 		}
-		return this.warnings;
+		return this.findings;
 	}
 
 	private boolean mayLeave(Use use) {
@@ -135,16 +137,18 @@ final class MountedFiles {
 		boolean isData = all.stream().noneMatch(this::mayLeave);
 		String writes = "The service " + use.service() + " may write to " + use.source();
 		if (use.isWritable() && !isData) {
-			this.warnings.add(writes
+			this.findings.report(FindingKind.UNSAVED_WRITES, writes
 					+ ", and a service with this file can run on another host. Each host has its own file, "
 					+ "so a failover, a move or a removal loses what it writes. Add :ro, or use a volume for data.");
 		}
 		else if (use.isWritable() && spans) {
-			this.warnings.add(writes + ", so it stays on " + this.project.node() + ". Add :ro to let it spread.");
+			this.findings.report(FindingKind.TIED_SERVICE,
+					writes + ", so it stays on " + this.project.node() + ". Add :ro to let it spread.");
 		}
 		if (use.isWritable() && all.stream().anyMatch((other) -> !ownerOf(other).equals(ownerOf(use)))) {
-			this.warnings.add(writes + ", and the services of other owners get a file of their own. "
-					+ "Give them one owner if they must see what it writes.");
+			this.findings.report(FindingKind.UNSAVED_WRITES,
+					writes + ", and the services of other owners get a file of their own. "
+							+ "Give them one owner if they must see what it writes.");
 		}
 		return isData;
 	}
@@ -179,7 +183,7 @@ final class MountedFiles {
 			if (this.hasFolders && !isWritable) {
 				return new Use(service, source, "", entry, false);
 			}
-			this.warnings.add("The service " + service + " mounts the folder " + source
+			this.findings.report(FindingKind.UNSENT_FOLDER, "The service " + service + " mounts the folder " + source
 					+ " of the host, which does not get the files of this project. Mount each file that it needs by its own name.");
 		}
 		return use(service, source, entry, isWritable);

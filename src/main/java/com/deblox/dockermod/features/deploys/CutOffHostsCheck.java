@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.util.List;
-
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.networks.BrokenPaths;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 
@@ -18,15 +17,11 @@ record CutOffHostsCheck(ServicePlacement services, BrokenPaths paths) implements
 		}
 		deploy.model()
 			.allServices()
-			.filter((service) -> service.replicas() > 0 && deploy.isNewVersion().test(service.name()))
+			.filter((service) -> service.replicas() > 0)
 			.forEach((service) -> this.services.findCutOff(service, deploy.model(), deploy.project())
-				.forEach((host, reason) -> {
-					// a fix must still reach a service that runs there already
-					boolean runsAlready = !deploy.containers().getOrDefault(service.name(), List.of()).isEmpty();
-					deploy.findings()
-						.objectOrWarn(!runsAlready,
-								"The service " + service.name() + " can run only on " + host + ", but " + reason + ".");
-				}));
+				.forEach((host, reason) -> deploy.findings()
+					.report(FindingKind.CUT_OFF_HOST,
+							"The service " + service.name() + " can run only on " + host + ", but " + reason + ".")));
 	}
 
 	/** A restore brings data back, wherever it can run. */

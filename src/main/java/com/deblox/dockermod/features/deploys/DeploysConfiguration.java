@@ -13,6 +13,7 @@ import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
 import com.deblox.dockermod.features.deploys.checks.TaskModels;
+import com.deblox.dockermod.features.deploys.checks.UnacceptedDangers;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.LastDeploys;
@@ -60,9 +61,9 @@ import org.springframework.context.annotation.Import;
 		DeployPreparation.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
 		CutOffHostsCheck.class, SpreadNetworkCheck.class, HostGatewayCheck.class, DeploySettlement.class,
 		DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class, FailedDeploys.class,
-		HistoryImages.class, UnspreadServices.class, SharedDataFolders.class, TaskImages.class, DeployPulls.class,
-		DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class,
-		RecordsTransfer.class, ComposeFilter.Services.class })
+		UnacceptedDangers.class, HistoryImages.class, UnspreadServices.class, SharedDataFolders.class, TaskImages.class,
+		DeployPulls.class, DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class,
+		PurgeSequence.class, RecordsTransfer.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

@@ -5,6 +5,7 @@ import java.util.List;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
@@ -22,10 +23,8 @@ record HostGatewayCheck(ServicePlacement services, ProjectContainers containers)
 			List<ContainerSummary> replicas = deploy.containers().getOrDefault(service.name(), List.of());
 			checkHosts(service, replicas, deploy);
 			if (Obstacle.policyOf(service) != null) {
-				boolean isNew = deploy.isNewVersion().test(service.name())
-						&& replicas.stream().noneMatch(this::usesHostGateway);
 				deploy.findings()
-					.objectOrWarn(isNew,
+					.report(FindingKind.FAILOVER_GATEWAY,
 							"The service " + service.name()
 									+ " uses host-gateway, which leads to another host after a failover: "
 									+ "write the address of the host in its place, or leave out the failover policy.");
@@ -45,7 +44,7 @@ record HostGatewayCheck(ServicePlacement services, ProjectContainers containers)
 			.toList();
 		if (!away.isEmpty() && this.services.hostsFor(service.json(), home, RequestContext.ofNode()).contains(home)) {
 			deploy.findings()
-				.warn("The service " + service.name()
+				.report(FindingKind.OTHER_GATEWAY, "The service " + service.name()
 						+ " uses host-gateway, which leads to each replica's own host, and " + String.join(", ", away)
 						+ ". If it needs a program on " + home + ", run 'dockermod move NAME " + home
 						+ "' for each of them, or write the address of " + home + " in place of host-gateway.");

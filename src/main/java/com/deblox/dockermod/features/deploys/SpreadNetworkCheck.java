@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceEntry;
@@ -118,8 +119,9 @@ record SpreadNetworkCheck(ServicePlacement services, OverlayPlanner overlays, Re
 			.count();
 		if (left < countHosts(planned)) {
 			deploy.findings()
-				.object("The fixed addresses in the network " + network.name() + " leave shares for only " + left
-						+ " of the hosts, so a container can fail to start: " + OUTSIDE + ".");
+				.report(FindingKind.SMALL_NETWORK,
+						"The fixed addresses in the network " + network.name() + " leave shares for only " + left
+								+ " of the hosts, so a container can fail to start: " + OUTSIDE + ".");
 		}
 	}
 
@@ -144,9 +146,10 @@ record SpreadNetworkCheck(ServicePlacement services, OverlayPlanner overlays, Re
 		long needed = tied + Math.ceilDiv(free, countHosts(planned));
 		if (needed > planned.capacity()) {
 			deploy.findings()
-				.object("The network " + network.name() + " has " + planned.capacity()
-						+ " addresses for each host, and about " + needed + " containers need one on "
-						+ deploy.project().home() + ", so some would not start: give it a wider subnet.");
+				.report(FindingKind.SMALL_NETWORK,
+						"The network " + network.name() + " has " + planned.capacity()
+								+ " addresses for each host, and about " + needed + " containers need one on "
+								+ deploy.project().home() + ", so some would not start: give it a wider subnet.");
 		}
 	}
 

@@ -12,11 +12,11 @@
  * that does the work, whose {@code ComposeFilter} takes it.
  */
 @ApplicationModule(id = "deploys",
-		allowedDependencies = { "bytes", "capacity", "client", "compose", "engine", "formats", "index", "labels",
-				"linux", "membership", "networks", "observability", "projectfiles", "projects", "provisioning",
-				"recreation", "replication", "rest", "rights", "routing", "security", "tasks", "traffic", "updates",
-				"web", "holds", "limits", "docker", "helpers", "filesnapshots", "secrets", "problems", "placement",
-				"images", "discovery", "logs", "losses", "settings" })
+		allowedDependencies = { "bytes", "capacity", "client", "compose", "engine", "findings", "formats", "index",
+				"labels", "linux", "membership", "networks", "observability", "projectfiles", "projects",
+				"provisioning", "recreation", "replication", "rest", "rights", "routing", "security", "tasks",
+				"traffic", "updates", "web", "holds", "limits", "docker", "helpers", "filesnapshots", "secrets",
+				"problems", "placement", "images", "discovery", "logs", "losses", "settings" })
 @NullMarked
 package com.deblox.dockermod.features.deploys;
 

@@ -54,7 +54,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
 			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK, Kind.PROJECT_SPLIT,
-			Kind.SHARED_FOLDER, Kind.GIT_FAILED);
+			Kind.SHARED_FOLDER, Kind.GIT_FAILED, Kind.UNSAFE_PROJECT);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -126,7 +126,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case SHARED_FOLDER -> "folder/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
 			case DATA_LOST, SERVICE_LOST, PROJECT_SPLIT, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST,
-					BACKUP_HOST_LOST, GIT_FAILED ->
+					BACKUP_HOST_LOST, GIT_FAILED, UNSAFE_PROJECT ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case TOKEN_EXPIRING -> "token/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
@@ -224,6 +224,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
+
+		UNSAFE_PROJECT("runs with a danger that nobody has accepted"),
 
 		SHARED_FOLDER("shares a folder with another project"), JOB_FAILED("has a scheduled job that has not succeeded"),
 		BACKUP_HOST_LOST("is the only server that still makes backups"),

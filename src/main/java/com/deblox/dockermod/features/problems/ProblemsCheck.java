@@ -48,7 +48,7 @@ public final class ProblemsCheck implements Check {
 
 	private static boolean isLeftToItsOwner(Problem problem) {
 		return problem.owner() != null && (problem.isOfContainer() || problem.kind() == Kind.DEPLOY_FAILED
-				|| problem.kind() == Kind.NOT_SPREAD);
+				|| problem.kind() == Kind.NOT_SPREAD || problem.kind() == Kind.UNSAFE_PROJECT);
 	}
 
 	/** People pass this report on, so it has no output, which can hold secrets. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.projectfiles.FolderPlan.Verdict;
 
@@ -48,13 +49,15 @@ public record FolderChange(Origin origin, ProjectTree wanted, ProjectTree last, 
 	public void reportTexts(String node, Findings findings) {
 		texts(Verdict.OVERWRITE).stream()
 			.sorted()
-			.forEach((name) -> findings.object("The file " + Path.of(this.use.folder(), name) + " on " + node
+			.forEach((name) -> findings.report(FindingKind.OVERWRITTEN_FILE, "The file "
+					+ Path.of(this.use.folder(), name) + " on " + node
 					+ " has a text that no deploy has put there, and would be replaced: copy it from there first."));
 		this.use.texts()
 			.stream()
 			.filter(texts(Verdict.NEWER)::contains)
-			.forEach((name) -> findings.warn("Somebody has changed " + Path.of(this.use.folder(), name) + " on " + node
-					+ " since the last deploy, and that stays as it is."));
+			.forEach((name) -> findings.report(FindingKind.HOST_FILE,
+					"Somebody has changed " + Path.of(this.use.folder(), name) + " on " + node
+							+ " since the last deploy, and that stays as it is."));
 	}
 
 	/**

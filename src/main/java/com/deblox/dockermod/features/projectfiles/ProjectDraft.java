@@ -23,10 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param versions the versions of the files that the client has opened
  * @param onHost whether the files belong into the folder on the host
  * @param recreate whether compose also replaces the containers that have not changed
- * @param accept whether the run starts in spite of the objections of its check
+ * @param accept the objections in spite of which the run starts
  */
 public record ProjectDraft(Map<String, String> files, Map<String, String> versions, boolean onHost, boolean recreate,
-		boolean accept) {
+		Acceptance accept) {
 
 	/** The limit for all files of a project together. */
 	public static final int MOST_BYTES = 120_000;
@@ -46,7 +46,7 @@ public record ProjectDraft(Map<String, String> files, Map<String, String> versio
 		Map<String, String> files = texts(json.path("files"));
 		check(files);
 		return new ProjectDraft(files, texts(json.path("versions")), flag(json, "onHost"), flag(json, "recreate"),
-				flag(json, "accept"));
+				Acceptance.in(json));
 	}
 
 	/**
@@ -54,13 +54,13 @@ public record ProjectDraft(Map<String, String> files, Map<String, String> versio
 	 */
 	public static ProjectDraft forced(Map<String, String> files, ProjectLayout layout) {
 		return new ProjectDraft(files, versionsOf(files), layout.hasFilesOnHost(),
-				/* recreate= */ true, /* accept= */ true);
+				/* recreate= */ true, Acceptance.FORCED);
 	}
 
 	/** Returns a draft of opened files that forces nothing. */
 	public static ProjectDraft unchanged(OpenedProject opened) {
 		return new ProjectDraft(opened.files(), opened.versions(), opened.onHost(),
-				/* recreate= */ false, /* accept= */ false);
+				/* recreate= */ false, Acceptance.NONE);
 	}
 
 	/** Parses a body that may have only some fields. */

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -200,16 +201,18 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 			.collect(Collectors.groupingBy((path) -> plan.decide(path, change), TreeMap::new, Collectors.toList()));
 		paths.forEach((verdict, some) -> {
 			switch (verdict) {
-				case OVERWRITE -> findings.object(place + "no deploy has put the content of " + name(some)
-						+ " there, and this one would replace it: copy it from there first.");
-				case REMOVE -> findings.object(place + "somebody has added " + name(some)
-						+ " since that deploy, and the rollback would move that to .dockermod-kept.");
-				case STAYS -> findings.object(place + "a service would still see " + name(some)
-						+ ", which this deploy lacks: delete that there, unless only the host should have it.");
-				case BEHIND_LINK -> findings.object(place
+				case OVERWRITE ->
+					findings.report(FindingKind.OVERWRITTEN_FILE, place + "no deploy has put the content of "
+							+ name(some) + " there, and this one would replace it: copy it from there first.");
+				case REMOVE -> findings.report(FindingKind.OVERWRITTEN_FILE, place + "somebody has added " + name(some)
+						+ " since that deploy, and the rollback would move that to .dockermod-kept: copy it from there first.");
+				case STAYS ->
+					findings.report(FindingKind.UNDELIVERED_FILE, place + "a service would still see " + name(some)
+							+ ", which this deploy lacks: delete that there, unless only the host should have it.");
+				case BEHIND_LINK -> findings.report(FindingKind.UNDELIVERED_FILE, place
 						+ "a service would not get the files of this deploy, because no deploy writes behind a link such as "
 						+ name(some) + ": copy them there yourself.");
-				case NEWER -> findings.warn(place + "somebody has changed " + name(some)
+				case NEWER -> findings.report(FindingKind.HOST_FILE, place + "somebody has changed " + name(some)
 						+ " since the last deploy, and that stays as it is.");
 				default -> {
 					// the client expects the others
@@ -218,7 +221,8 @@ public record ProjectFolders(ProjectFiles files, HostFolders folders, HostTree.O
 		});
 		List<String> keptModes = change.wanted().cameFromOwnFolder() ? List.of() : plan.keptModes();
 		if (!keptModes.isEmpty()) {
-			findings.warn(place + "the permissions of " + name(keptModes) + " stay as they are: change them there.");
+			findings.report(FindingKind.HOST_FILE,
+					place + "the permissions of " + name(keptModes) + " stay as they are: change them there.");
 		}
 		paths.keySet().removeIf((verdict) -> !verdict.writes());
 		return paths.values().stream().flatMap(List::stream).sorted().toList();

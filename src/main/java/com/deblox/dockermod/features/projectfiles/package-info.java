@@ -13,9 +13,9 @@
  * rollback takes back.
  */
 @ApplicationModule(id = "projectfiles",
-		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "index", "labels", "linux",
-				"membership", "replication", "routing", "settings", "web", "helpers", "filesnapshots", "secrets",
-				"tasks", "projects" })
+		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "files", "formats", "index",
+				"labels", "linux", "membership", "replication", "routing", "settings", "web", "helpers",
+				"filesnapshots", "secrets", "tasks", "projects" })
 @NullMarked
 package com.deblox.dockermod.features.projectfiles;
 

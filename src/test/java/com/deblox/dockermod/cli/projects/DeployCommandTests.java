@@ -101,7 +101,7 @@ class DeployCommandTests {
 					{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
 					"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
 					"variables": {"TAG": "2"}, "modes": {}, "searched": true, "moved": false}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
-					"recreate": false, "accept": false}"""
+					"recreate": false}"""
 				.formatted(this.user.project)));
 	}
 
@@ -140,6 +140,24 @@ class DeployCommandTests {
 		assertThat(result.err()).isEqualTo("Warning: Look.\n");
 		assertThat(this.user.node.requests).containsExactly("GET /cluster/secrets?usage=false",
 				"POST " + PATH + "deploy/preview?node=node2");
+	}
+
+	@Test
+	void acceptLetsOnlyItsKindPass() throws IOException {
+		this.user.preview("""
+				"findings": [{"kind": "open-port", "level": "objection", "text": "It is open: close it."},
+				  {"kind": "empty-storage", "level": "objection", "text": "It is empty: keep its name."},
+				  {"kind": "unset-variable", "level": "problem", "text": "It is unset: set it."}],
+				""");
+		assertThat(this.user.deploy("--accept", "open-port")).isEqualTo(new CommandResult(1, "", """
+				It is empty: keep its name.
+				To go on all the same, add --accept empty-storage.
+				Nothing has changed
+				"""));
+		assertThat(this.user.deploy("--accept", "downtime").status()).isEqualTo(2);
+		assertThat(this.user.deploys).isEmpty();
+		assertThat(this.user.deploy("--accept", "open-port,empty-storage").status()).isZero();
+		assertThat(this.user.sent("/accept")).isEqualTo(CliJson.read("[\"open-port\", \"empty-storage\"]"));
 	}
 
 	@Test
@@ -197,7 +215,7 @@ class DeployCommandTests {
 		mounts("./logo.png:ro", "./big.sql:ro", "../shared:ro", "./many:ro", "./links:ro", "./names:ro");
 		assertThat(this.user.deploy().err()).contains(
 				"big.sql cannot be sent, because a deploy can send 30 files with 1 MB", "many cannot be sent",
-				"add --force");
+				"add --accept undelivered-file");
 		assertThat(this.user.deploys).isEmpty();
 		assertThat(this.user.deploy("--force").err()).contains("Warning: big.sql");
 		assertThat(this.user.sent("/options/snapshots").propertyNames()).containsExactlyInAnyOrder("logo.png",

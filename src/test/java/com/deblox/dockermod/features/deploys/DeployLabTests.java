@@ -88,7 +88,8 @@ class DeployLabTests extends LabTests {
 		assertThat(bad.err()).contains("its health check fails", "starting bad", "is rolled back");
 		assertThat(DeployLab.containers()).isEqualTo(second);
 
-		assertThat(Dockermod.run(node2, "rollback", "shop").err()).as("the edit").contains(".env", "--force");
+		assertThat(Dockermod.run(node2, "rollback", "shop").err()).as("the edit")
+			.contains(".env", "--accept overwritten-file");
 		shop.write(".env", "V=2\n");
 		assertThat(Dockermod.run(node2, "rollback", "shop").status()).isZero();
 		assertThat(shop.folder().resolve(".env")).hasContent("V=1");

@@ -34,10 +34,11 @@ class HostGatewayCheckTests {
 					a | true  | false | ''
 					b | false | false | ''
 					b | true  | false | warns: The service web uses host-gateway, which leads to each replica's own host, and web-1 runs on b.
-					a | true  | true  | warns: The service web uses host-gateway, which leads to another host after a failover
+					a | true  | true  | objects: The service web uses host-gateway, which leads to another host after a failover
 					a | false | true  | objects: The service web uses host-gateway, which leads to another host after a failover
 					""")
-	void checkPlanOnlyWarnsOfWhatRunsSoAlready(String host, boolean hadGateway, boolean hasPolicy, String expected) {
+	void checkPlanWarnsOfOtherHostsAndObjectsToAFailover(String host, boolean hadGateway, boolean hasPolicy,
+			String expected) {
 		ObjectNode model = JsonNodeFactory.instance.objectNode();
 		model.withObject("/services/web").putArray("extra_hosts").add("host=host-gateway");
 		if (hasPolicy) {

@@ -32,7 +32,7 @@ class ProjectDraftTests {
 	@Test
 	void checkAgainstRefusesOnlyTextsThatTheCallerHasNotSeen() {
 		ProjectDraft draft = new ProjectDraft(Map.of("a", "new"),
-				ProjectDraft.versionsOf(Map.of("a", "old", "dropped", "x")), false, false, false);
+				ProjectDraft.versionsOf(Map.of("a", "old", "dropped", "x")), false, false, Acceptance.NONE);
 		draft.checkAgainst(Map.of("a", "old", "dropped", "x"));
 		draft.checkAgainst(Map.of("a", "new"));
 		assertThatThrownBy(() -> draft.checkAgainst(Map.of("a", "other")))

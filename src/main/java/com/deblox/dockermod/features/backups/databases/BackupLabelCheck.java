@@ -3,14 +3,15 @@ package com.deblox.dockermod.features.backups.databases;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
- * Warns a deploy of the labels for which each backup of its project would be incomplete.
- * It gives the backup's own rules the container that a service will get.
+ * Reports the labels for which each backup of its project would be incomplete. It gives
+ * the backup's own rules the container that a service will get.
  */
 public final class BackupLabelCheck implements FeatureCheck {
 
@@ -25,7 +26,9 @@ public final class BackupLabelCheck implements FeatureCheck {
 					check(service, image);
 				}
 				catch (EngineException ex) {
-					deploy.findings().warn(ex.getMessage() + ". Until then, each backup of the project is incomplete.");
+					deploy.findings()
+						.report(FindingKind.INCOMPLETE_BACKUP,
+								ex.getMessage() + ". Until then, each backup of the project is incomplete.");
 				}
 			});
 	}

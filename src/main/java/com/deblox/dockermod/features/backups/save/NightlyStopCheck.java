@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
@@ -39,7 +40,7 @@ public record NightlyStopCheck(BackupRecords records) implements FeatureCheck {
 						.anyMatch((mount) -> DatabasePaths.isStorage(mount) && paths.contains(mount.destination())));
 				if (!paths.isEmpty() && !stopsAlready) {
 					deploy.findings()
-						.warn("The nightly backup stops the service " + service.name()
+						.report(FindingKind.NIGHTLY_STOP, "The nightly backup stops the service " + service.name()
 								+ " unless it runs with --live, because the service writes to "
 								+ String.join(" and ", paths) + ". To avoid that, set its label " + Labels.BACKUP
 								+ " to live for files such as uploads, or to postgres, mariadb, mysql or sqlite:PATH for a database.");

@@ -3,24 +3,28 @@ package com.deblox.dockermod.features.deploys.checks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
@@ -29,8 +33,11 @@ import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.request.CallReader;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
+import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.Findings.Standing;
 import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -53,12 +60,13 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		if (!request.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
 		}
-		this.deployed.describeSetAside(call.project(), context).forEach(plan.findings()::warn);
+		this.deployed.describeSetAside(call.project(), context).forEach(plan.findings().of(FindingKind.SET_ASIDE_EDIT));
+		markPresentDangers(plan, context);
 		boolean isSameFolder = request.origin() == Origin.OWN_FOLDER;
 		boolean readsHostFiles = true;
 		return new Preview(call.project().node(), plan.layout().folder(), request.savesInFolder(), isSameFolder,
-				plan.steps(), plan.findings().warnings(), plan.findings().objections(), readsHostFiles,
-				request.rollbackTo(),
+				plan.steps(), plan.findings().warnings(), plan.findings().objections(), Shown.allOf(plan.findings()),
+				readsHostFiles, request.rollbackTo(),
 				this.history.of(call.project())
 					.stream()
 					.findFirst()
@@ -72,8 +80,9 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	 * @throws EngineException if there is an objection that the client has not accepted
 	 */
 	public DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
-		DeployRun run = prepare(call.project(), this.reader.read(call), call.context(), progress);
+		DeployRun run = load(call.project(), this.reader.read(call), call.context(), progress);
 		askFeatures(run.plan(), run.context());
+		markPresentDangers(run.plan(), run.context());
 		checkBuilt(run);
 		checkAccepted(run);
 		return run;
@@ -81,6 +90,13 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 
 	/** Plans a run, and leaves the objections to the caller. */
 	public DeployRun prepare(ProjectId project, DeployRequest request, RequestContext context, RunOutput progress)
+			throws IOException, InterruptedException {
+		DeployRun run = load(project, request, context, progress);
+		markPresentDangers(run.plan(), context);
+		return run;
+	}
+
+	private DeployRun load(ProjectId project, DeployRequest request, RequestContext context, RunOutput progress)
 			throws IOException, InterruptedException {
 		DeployPlan plan = this.checker.load(project, request, context);
 		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context), null);
@@ -102,9 +118,27 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		}
 	}
 
+	private void markPresentDangers(DeployPlan plan, RequestContext context) {
+		PresentDangers.mark(plan, this.history.of(plan.project()).stream().findFirst().orElse(null),
+				(last) -> checkAgain(last, context));
+	}
+
+	/** Finds nothing if the files are refused today, so each danger counts as new. */
+	private Findings checkAgain(Deploy deploy, RequestContext context) {
+		try {
+			DeployPlan plan = ComposeRuns.unchecked(() -> this.checker.load(deploy.project(),
+					DeployRequest.repeat(deploy, deploy.files(), Map.of()), context));
+			askFeatures(plan, context);
+			return plan.findings();
+		}
+		catch (EngineException ex) {
+			return new Findings();
+		}
+	}
+
 	private void askFeatures(DeployPlan plan, RequestContext context) {
 		checkNotAllRemoved(plan);
-		new IneffectiveSettings(plan.model()).find().forEach(plan.findings()::warn);
+		new IneffectiveSettings(plan.model()).report(plan.findings());
 		checksOf(plan).forEach((check) -> check.checkPlan(describe(plan, context)));
 	}
 
@@ -117,8 +151,8 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		if ((origin == Origin.OWN_FOLDER || origin == Origin.OTHER_FOLDER) && !former.isEmpty()
 				&& former.stream().noneMatch((service) -> model.service(service).exists() || model.keeps(service))) {
 			plan.findings()
-				.object("This deploy would remove all services of the project " + plan.project().name() + " ("
-						+ String.join(", ", former)
+				.report(FindingKind.OTHER_PROJECT, "This deploy would remove all services of the project "
+						+ plan.project().name() + " (" + String.join(", ", former)
 						+ "): if your files are those of another project, give it a name of its own with 'name:' or -p.");
 		}
 	}
@@ -166,10 +200,16 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ known.folder() + ": open the project to change them, or choose another name");
 		}
-		Set<String> objections = run.plan().findings().objections();
-		if (!draft.accept() && !objections.isEmpty()) {
-			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", objections)
-					+ " Nothing has changed. To go on all the same, tick \"Deploy anyway\", or send \"accept\": true");
+		List<Findings.Fact> open = run.plan()
+			.findings()
+			.select(Standing.OBJECTION)
+			.filter((objection) -> !draft.accept().covers(objection.kind()))
+			.toList();
+		if (!open.isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					open.stream().map(Findings.Fact::text).collect(Collectors.joining(" "))
+							+ " Nothing has changed. To go on all the same, send \"accept\": "
+							+ open.stream().map((one) -> '"' + one.kind().label() + '"').distinct().toList());
 		}
 	}
 
@@ -183,6 +223,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	 * @param services the change of each service
 	 * @param warnings the warnings of compose, and of the node
 	 * @param objections the reasons why a run would be refused, unless it accepts them
+	 * @param findings the objections, the problems and the warnings, with their kinds
 	 * @param readsHostFiles always true. The command of the release requires it
 	 * @param rollbackTo the number of the deploy to which a rollback returns
 	 * @param commit the git commit of the last deploy, or an empty string
@@ -190,9 +231,21 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	 * @param buildCache the bytes to which that client should then shrink the build cache
 	 */
 	public record Preview(String dockerInstance, String folder, boolean onHost, boolean sameFolder,
-			List<DeployStep> services, Set<String> warnings, Set<String> objections, boolean readsHostFiles,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo, String commit,
+			List<DeployStep> services, Set<String> warnings, Set<String> objections, List<Shown> findings,
+			boolean readsHostFiles, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo, String commit,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String buildsOn, long buildCache) {
+
+	}
+
+	/** A finding, as clients read it. */
+	public record Shown(String kind, String level, String text) {
+
+		static List<Shown> allOf(Findings findings) {
+			return Stream.of(Standing.OBJECTION, Standing.PROBLEM, Standing.WARNING)
+				.flatMap((level) -> findings.select(level)
+					.map((one) -> new Shown(one.kind().label(), level.name().toLowerCase(Locale.ROOT), one.text())))
+				.toList();
+		}
 
 	}
 

@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.docker.SnapshotLimit;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -47,7 +48,7 @@ public record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, Pr
 			}
 			if ((before.options().snapshots().containsKey(path) || before.texts().containsKey(path))
 					&& model.files().stream().anyMatch((file) -> !file.isPortable() && file.name().equals(path))) {
-				findings.object("The file " + path
+				findings.report(FindingKind.WRITTEN_FILE, "The file " + path
 						+ " has changed, so its service would start again with this copy, and lose what it has written there: "
 						+ "mount it with :ro if it holds no data.");
 			}
@@ -92,9 +93,10 @@ public record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, Pr
 		}
 		if (request.origin().isRemote() && UnixPaths.isIn(path, List.of(".."))
 				&& request.options().snapshots().containsKey(path)) {
-			findings.object("A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
-					+ " has it, because no deploy writes above the project's folder: copy " + path
-					+ " there yourself.");
+			findings.report(FindingKind.UNDELIVERED_FILE,
+					"A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
+							+ " has it, because no deploy writes above the project's folder: copy " + path
+							+ " there yourself.");
 		}
 	}
 
@@ -116,7 +118,7 @@ public record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, Pr
 			.forEach((service) -> model.sourcesOf(service)
 				.filter((source) -> had.contains(source) || (source.startsWith(model.folder() + "/")
 						&& had.stream().anyMatch((path) -> path.startsWith(source + "/"))))
-				.forEach((source) -> findings.object("The last deploy has sent "
+				.forEach((source) -> findings.report(FindingKind.UNDELIVERED_FILE, "The last deploy has sent "
 						+ UnixPaths.relativize(model.folder(), source) + ", and this one does not, so the service "
 						+ service + " would get " + source
 						+ " of the host, which can be empty: check that your folder has it, and that it is mounted with :ro.")));

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.networks.NodePorts;
@@ -132,7 +133,7 @@ public final class DraftChecker {
 				FolderChecks.compare(loader.asRead(), request.extras().model(), layout.folder(), findings);
 			}
 			plan = new DeployPlan(goal, existing, images, this.planner.plan(goal, existing, context), findings);
-			plan.findings().warnings().addAll(loader.warnings());
+			findings.addAll(loader.findings());
 			FolderChecks.checkWaitingMounts(plan, rewritten);
 			warnOfBuiltTasks(loader.unusable(), plan);
 		}
@@ -144,7 +145,7 @@ public final class DraftChecker {
 	private static void warnOfBuiltTasks(Map<String, String> unusable, DeployPlan plan) {
 		unusable.forEach((task, reason) -> {
 			if (plan.request().images().built().contains(task)) {
-				plan.findings().warn("'dockermod run " + task + "' will fail: " + reason);
+				plan.findings().report(FindingKind.BROKEN_TASK, "'dockermod run " + task + "' will fail: " + reason);
 			}
 		});
 	}
@@ -271,7 +272,7 @@ public final class DraftChecker {
 			// do not warn of a file that the node has looked for
 			if (!draft.files().containsKey(name) && !outside.contains(name)
 					&& !(request.savesInFolder() && ProjectDraft.isName(name))) {
-				findings.warn("The env file " + name
+				findings.report(FindingKind.SKIPPED_ENV_FILE, "The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
 			}
 		}

@@ -6,6 +6,7 @@ import java.util.Set;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -38,8 +39,7 @@ record FolderChecks(ProjectFiles files) {
 		checkFolder(plan.project(), request, findings);
 		if (!request.origin().isApply()) {
 			FolderChange change = request.change(plan.model());
-			findings.objections().addAll(request.files().findings().objections());
-			findings.warnings().addAll(request.files().findings().warnings());
+			findings.addAll(request.files().findings());
 			change.reportTexts(plan.project().node(), findings);
 			checkData(change, plan.model(), findings);
 			checkWaitingTexts(plan, this.files.isHome(plan.project()) ? change.replacedTexts() : Map.of());
@@ -54,7 +54,7 @@ record FolderChecks(ProjectFiles files) {
 		if (!ofClient.isMissingNode()) {
 			List<String> names = ModelDigest.differences(settings, folder, ofClient);
 			if (!names.isEmpty()) {
-				findings.object("The node's compose reads " + String.join(", ", names)
+				findings.report(FindingKind.OTHER_COMPOSE, "The node's compose reads " + String.join(", ", names)
 						+ " otherwise than 'docker compose config' in your folder: "
 						+ "use the same version of compose on both, or write these values into the compose file.");
 			}
@@ -70,9 +70,10 @@ record FolderChecks(ProjectFiles files) {
 			this.files.readOutside(request.layout(), sent, context).forEach((name, text) -> {
 				String path = UnixPaths.resolve(request.layout().folder(), name);
 				if (!text.equals(sent.get(name))) {
-					findings.object("The file " + path + " on " + project.node()
-							+ " would not count, because this deploy has another " + name
-							+ ": deploy with the text that the host has.");
+					findings.report(FindingKind.UNDELIVERED_FILE,
+							"The file " + path + " on " + project.node()
+									+ " would not count, because this deploy has another " + name
+									+ ": deploy with the text that the host has.");
 				}
 			});
 		}
@@ -91,9 +92,10 @@ record FolderChecks(ProjectFiles files) {
 			.forEach((row) -> row.mounts()
 				.filter((mount) -> !mount.isVolume() && UnixPaths.isIn(mount.source(), List.of(plan.layout().folder())))
 				.forEach((mount) -> plan.findings()
-					.object(row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
-							+ ", and the changed files are on " + project.node()
-							+ ": copy them there, unless both hosts share the folder.")));
+					.report(FindingKind.UNDELIVERED_FILE,
+							row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
+									+ ", and the changed files are on " + project.node()
+									+ ": copy them there, unless both hosts share the folder.")));
 	}
 
 	/**
@@ -105,7 +107,7 @@ record FolderChecks(ProjectFiles files) {
 		ProjectDraft draft = request.draft();
 		String folder = request.layout().folder() + " on " + project.node();
 		if (request.savesInFolder() && stored == null && !this.files.isHome(project)) {
-			findings.object("Somebody has started the project from " + folder
+			findings.report(FindingKind.HOST_SETTINGS, "Somebody has started the project from " + folder
 					+ ", which is unavailable or full, and the cluster "
 					+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
 		}
@@ -114,9 +116,10 @@ record FolderChecks(ProjectFiles files) {
 				String newer = Sha256.hex(text);
 				if (!draft.files().getOrDefault(name, text).equals(text)
 						&& !draft.versions().getOrDefault(name, newer).equals(newer)) {
-					findings.object("While " + project.node() + " was unavailable, " + stored.by()
-							+ " deployed another " + name + " than that in " + request.layout().folder()
-							+ ", and this would undo it: bring that file up to date.");
+					findings.report(FindingKind.OVERWRITTEN_FILE,
+							"While " + project.node() + " was unavailable, " + stored.by() + " deployed another " + name
+									+ " than that in " + request.layout().folder()
+									+ ", and this would undo it: bring that file up to date.");
 				}
 			});
 		}
@@ -134,8 +137,9 @@ record FolderChecks(ProjectFiles files) {
 						.options()
 						.modeOf(file.name(), file.text())
 						.equals(change.last().options().modeOf(file.name(), file.text()))) {
-				findings.object("The file " + file.name() + " has another mode or owner, so its service would start "
-						+ "again with your copy, and lose what it has written there.");
+				findings.report(FindingKind.WRITTEN_FILE, "The file " + file.name()
+						+ " has another mode or owner, so its service would start "
+						+ "again with your copy, and lose what it has written there: give the file its former mode and owner.");
 			}
 		}
 	}
@@ -164,8 +168,9 @@ record FolderChecks(ProjectFiles files) {
 
 	private static void objectToNew(DeployPlan plan, DeployStep step, String advice) {
 		plan.findings()
-			.object("The service " + step.service() + " must wait, and its old container would get the new " + advice
-					+ ", or deploy when all hosts are back.");
+			.report(FindingKind.UNDELIVERED_FILE,
+					"The service " + step.service() + " must wait, and its old container would get the new " + advice
+							+ ", or deploy when all hosts are back.");
 	}
 
 }

@@ -14,8 +14,8 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeVolume;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.Findings;
@@ -69,7 +69,8 @@ final class HostConflicts {
 	private void checkPort(String service, JsonNode port, int number) {
 		String conflict = "The service " + service + " publishes the port " + number;
 		if (!this.project.owner().isEmpty()) {
-			this.findings.warn(conflict + ", which belongs to DockerMod or Docker, so it gets another port.");
+			this.findings.report(FindingKind.RESERVED_PORT,
+					conflict + ", which belongs to DockerMod or Docker, so it gets another port.");
 		}
 		else if (port.path("protocol").asString("tcp").equals("tcp")
 				&& isTaken(port.path("host_ip").asString(""), number)) {
@@ -108,8 +109,7 @@ final class HostConflicts {
 			for (VolumeDetails volume : existing) {
 				String change = volume.exactName().equals(name) ? changeOf(wanted, volume) : "";
 				if (!change.isEmpty()) {
-					this.findings.objectOrWarn(volume.hasLabel(Labels.CONFIG_HASH), "The volume " + name
-							+ " exists with " + change
+					this.findings.report(FindingKind.VOLUME_SETTINGS, "The volume " + name + " exists with " + change
 							+ ", and would stay as it is, because Docker cannot change a volume: give it another name "
 							+ "in the file, or remove the project and delete the volume with its data.");
 				}

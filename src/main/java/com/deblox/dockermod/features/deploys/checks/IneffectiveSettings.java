@@ -1,11 +1,11 @@
 package com.deblox.dockermod.features.deploys.checks;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
@@ -13,11 +13,12 @@ import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Warns of DockerMod's labels that have no effect where they stand, and of what a job
+ * Reports DockerMod's labels that have no effect where they stand, and of what a job
  * lacks.
  */
 record IneffectiveSettings(ComposeModel model) {
@@ -30,41 +31,40 @@ record IneffectiveSettings(ComposeModel model) {
 
 	private static final String MOVE = "move it to the labels of the service";
 
-	List<String> find() {
-		List<String> warnings = new ArrayList<>();
-		this.model.allServices().forEach((service) -> check(service, warnings::add));
+	void report(Findings findings) {
+		Consumer<String> ignored = findings.of(FindingKind.IGNORED_LABEL);
+		this.model.allServices().forEach((service) -> check(service, ignored, findings.of(FindingKind.JOB_SETTINGS)));
 		for (String kind : List.of("network", "volume")) {
 			this.model.all(kind + "s")
 				.forEach((one) -> labelsOf(one).filter((label) -> isOfReplicas(label) || OF_ANY_SERVICE.contains(label))
-					.forEach((label) -> warnings
-						.add(describe(label, kind + " " + ComposeText.of(one.path("name")), "there", MOVE))));
+					.forEach((label) -> ignored
+						.accept(describe(label, kind + " " + ComposeText.of(one.path("name")), "there", MOVE))));
 		}
-		return warnings;
 	}
 
-	private void check(ComposeService service, Consumer<String> warn) {
+	private void check(ComposeService service, Consumer<String> ignored, Consumer<String> ofJob) {
 		String whose = "service " + service.name();
 		// the check of the sites objects to their labels
 		labelsOf(service.json().path("deploy"))
 			.filter((label) -> !SiteLabels.includes(label) && !service.labels().containsKey(label))
-			.forEach((label) -> warn.accept(describe(label, whose, "below deploy", MOVE)));
+			.forEach((label) -> ignored.accept(describe(label, whose, "below deploy", MOVE)));
 		labelsOf(service.json().path("build"))
 			.filter(Set.of(Labels.SCHEDULE, Labels.UPDATE, Labels.FAILOVER_POLICY)::contains)
-			.forEach((label) -> warn.accept(describe(label, whose, "below build", MOVE)));
+			.forEach((label) -> ignored.accept(describe(label, whose, "below build", MOVE)));
 		if (service.label(Labels.PLACEMENT).equals(Labels.SPREAD)) {
-			warn.accept(describe(Labels.PLACEMENT, whose, "there", "move it to the labels of its network"));
+			ignored.accept(describe(Labels.PLACEMENT, whose, "there", "move it to the labels of its network"));
 		}
 		if (service.isScheduled()) {
 			labelsOf(service.json()).filter((label) -> !service.label(label).isBlank())
 				.filter((label) -> isOfReplicas(label)
 						|| (label.equals(Labels.BACKUP) && !service.label(label).strip().equals(Labels.BACKUP_LIVE)))
-				.forEach((label) -> warn.accept(describe(label, whose, "on a job", "remove it")));
+				.forEach((label) -> ofJob.accept(describe(label, whose, "on a job", "remove it")));
 			if (Schedule.policyOf(service) == ReschedulePolicy.EXCLUSIVE) {
-				warn.accept(describe(Labels.FAILOVER_POLICY, whose,
+				ofJob.accept(describe(Labels.FAILOVER_POLICY, whose,
 						"on a job with the value " + ReschedulePolicy.EXCLUSIVE.value(),
 						"write " + ReschedulePolicy.AVAILABLE.value() + " if it may run twice in a network split"));
 			}
-			new TaskSettings(service, this.model).findWarning().ifPresent(warn);
+			new TaskSettings(service, this.model).findWarning().ifPresent(ofJob);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.TreeSet;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
@@ -40,7 +41,7 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 		}
 		if (!lost.isEmpty()) {
 			this.plan.findings()
-				.object("The project would lose the value of " + MissingVariables.named(lost)
+				.report(FindingKind.LOST_VARIABLE, "The project would lose the value of " + MissingVariables.named(lost)
 						+ ": set each value in your shell, in .env, or with 'dockermod secret set'.");
 		}
 	}
@@ -65,7 +66,8 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 		moved.retainAll(variables.missing());
 		if (!moved.isEmpty()) {
 			this.plan.findings()
-				.object("The service " + service + " would lose " + MissingVariables.named(moved)
+				.report(FindingKind.LOST_VARIABLE, "The service " + service + " would lose "
+						+ MissingVariables.named(moved)
 						+ ", because a secret reaches only the services that name it: add each name under \"environment:\".");
 		}
 		return mayBeEmptied ? variables.emptied() : List.of();

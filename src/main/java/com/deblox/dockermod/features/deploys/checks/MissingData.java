@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -57,9 +58,9 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 			inside.stream()
 				.filter((bind) -> missing.contains(bind.rest()))
 				.forEach((bind) -> this.plan.findings()
-					.object("The service " + bind.service() + " had its data in " + bind.former()
-							+ ", and would start on an empty folder, because " + this.project.node() + " has no "
-							+ folder + bind.rest() + ": move the data there, or correct the path."));
+					.report(FindingKind.EMPTY_STORAGE, "The service " + bind.service() + " had its data in "
+							+ bind.former() + ", and would start on an empty folder, because " + this.project.node()
+							+ " has no " + folder + bind.rest() + ": move the data there, or correct the path."));
 		});
 	}
 
@@ -86,7 +87,8 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 		}).forEach(missing::add);
 		if (!missing.isEmpty()) {
 			this.plan.findings()
-				.object("A service would get an empty folder in the place of your " + String.join(", ", missing)
+				.report(FindingKind.UNDELIVERED_FILE, "A service would get an empty folder in the place of your "
+						+ String.join(", ", missing)
 						+ ", because a folder that a service may write to is not sent: add :ro to its mounts, or copy it to "
 						+ this.plan.layout().folder() + " on " + this.project.node() + ".");
 		}
@@ -107,9 +109,11 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 						&& service.mounts()
 							.anyMatch((mount) -> mount.source().endsWith(FileVolume.KEY)
 									&& mount.destination().equals(had.destination())))
-				.forEach((had) -> this.plan.findings()
-					.object("The service " + service.name() + " would see your files in the place of " + had.source()
-							+ ", where it could keep data: to keep that, mount it by this absolute path.")));
+				.forEach(
+						(had) -> this.plan.findings()
+							.report(FindingKind.EMPTY_STORAGE, "The service " + service.name()
+									+ " would see your files in the place of " + had.source()
+									+ ", where it could keep data: to keep that, mount it by this absolute path.")));
 	}
 
 	/** Finds the folder of the home that a service mounts at a path now. */

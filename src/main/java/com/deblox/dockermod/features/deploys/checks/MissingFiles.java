@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -80,7 +81,8 @@ final class MissingFiles {
 				: onHost.apply(uses.stream().map(Use::file).collect(Collectors.toSet()));
 		uses.stream()
 			.filter((use) -> !found.contains(use.file()))
-			.forEach((use) -> findings.objectOrWarn(!use.isMounted(), describe(use)));
+			.forEach((use) -> findings.report(use.isMounted() ? FindingKind.HOST_FILE : FindingKind.MISSING_FILE,
+					describe(use)));
 	}
 
 	private void add(String service, String path, Expected expected, List<Use> uses) {

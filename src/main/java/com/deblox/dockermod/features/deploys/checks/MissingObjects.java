@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
@@ -40,8 +41,8 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 			.stream()
 			.filter((row) -> row.status().equals("paused"))
 			.forEach((row) -> this.plan.findings()
-				.object(row.name() + " is paused, and no deploy changes that: run 'docker unpause " + row.name()
-						+ "'."));
+				.report(FindingKind.MISSING_OBJECT, row.name()
+						+ " is paused, and no deploy changes that: run 'docker unpause " + row.name() + "'."));
 	}
 
 	private void reportExternal(String kind, Collection<String> keys) {
@@ -53,8 +54,9 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 			.filter((name) -> model.files().stream().noneMatch((file) -> file.volume().equals(name))
 					&& !this.containers.has(kind, name, this.context))
 			.forEach((name) -> this.plan.findings()
-				.object("The file declares " + name + " as external, and it is not among the " + kind
-						+ " of any available host: create it first."));
+				.report(FindingKind.MISSING_OBJECT,
+						"The file declares " + name + " as external, and it is not among the " + kind
+								+ " of any available host: create it first."));
 	}
 
 	private void reportImage(String image, JsonNode settings) {
@@ -63,7 +65,7 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 		boolean isPulled = !wanted.pull().equals("never") && DeployImages.allowsPull(settings);
 		if (!isBuilt && !isPulled && this.images.find(image, this.context).isMissing()) {
 			this.plan.findings()
-				.object("No available host has the image " + image
+				.report(FindingKind.MISSING_OBJECT, "No available host has the image " + image
 						+ ", and this deploy neither builds nor pulls it: do that first.");
 		}
 	}

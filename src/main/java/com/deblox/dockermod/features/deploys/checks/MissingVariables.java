@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import org.jspecify.annotations.Nullable;
@@ -78,18 +79,21 @@ final class MissingVariables {
 				.forEach((names) -> names.removeIf((name) -> !Objects.equals(before.get(name), this.wanted.get(name))));
 		}
 		if (!this.missing.isEmpty()) {
-			findings.object("The service " + this.service + " would lose " + named(this.missing)
-					+ ", which its container got from a shell or from a file that the project does not have: "
-					+ "set each value in .env or under \"environment:\", or add that file.");
+			findings.report(FindingKind.LOST_VARIABLE,
+					"The service " + this.service + " would lose " + named(this.missing)
+							+ ", which its container got from a shell or from a file that the project does not have: "
+							+ "set each value in .env or under \"environment:\", or add that file.");
 		}
 		else if (!unset.isEmpty()) {
-			findings.object("The docker command started " + this.service
-					+ " with other settings, which may have come from its shell. The files use " + named(unset)
-					+ " without a value: set each value in .env.");
+			findings.report(FindingKind.LOST_VARIABLE,
+					"The docker command started " + this.service
+							+ " with other settings, which may have come from its shell. The files use " + named(unset)
+							+ " without a value: set each value in .env.");
 		}
 		if (saved != null && !this.different.isEmpty()) {
-			findings.warn("The service " + this.service + " gets another value for " + named(this.different)
-					+ " than its container has. If a shell set that value, write it into the files.");
+			findings.report(FindingKind.LOST_VARIABLE,
+					"The service " + this.service + " gets another value for " + named(this.different)
+							+ " than its container has. If a shell set that value, write it into the files.");
 		}
 	}
 

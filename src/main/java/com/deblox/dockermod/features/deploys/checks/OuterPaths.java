@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -34,7 +35,7 @@ record OuterPaths(DeployRequest request, Map<String, List<ContainerSummary>> exi
 			+ "repository that names your files under 'include'";
 
 	/**
-	 * Only warns of a path that the project has already, so that its data stays there.
+	 * Only reports a path that the project has already, so that its data stays there.
 	 * @param leadsOutside selects the paths of the host to which such a path leads
 	 */
 	void check(ComposeModel model, Predicate<String> leadsOutside, Findings findings) {
@@ -53,13 +54,14 @@ record OuterPaths(DeployRequest request, Map<String, List<ContainerSummary>> exi
 			String fault = "The path " + UnixPaths.relativize(model.folder(), path) + " leaves the project's folder "
 					+ model.folder() + ", and other projects can get the same " + path;
 			if (isFormer || used.contains(path)) {
-				findings.warn(fault + ". Its data stays there: move it to a folder of its own, and mount that.");
+				findings.report(FindingKind.SHARED_FOLDER,
+						fault + ": move its data to a folder of its own, and mount that.");
 			}
 			else if (pathsOf(model).anyMatch(path::equals)) {
 				throw BadRequests.badRequest(fault + ": " + REMEDY);
 			}
 			else {
-				findings.object(fault + ", once somebody runs its service: " + REMEDY + ".");
+				findings.report(FindingKind.SHARED_FOLDER, fault + ", once somebody runs its service: " + REMEDY + ".");
 			}
 		}
 	}

@@ -17,7 +17,7 @@ import com.deblox.dockermod.features.projectfiles.Findings;
 /** What another feature checks in each deploy. It changes nothing. */
 public interface FeatureCheck {
 
-	/** Adds objections and warnings, before the deploy changes anything. */
+	/** Reports its findings, before the deploy changes anything. */
 	void checkPlan(Planned deploy);
 
 	/** Whether it also checks the deploy with which a restore starts its project. */

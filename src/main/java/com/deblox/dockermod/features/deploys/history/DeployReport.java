@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
@@ -17,50 +18,71 @@ import org.jspecify.annotations.Nullable;
  * @param newImages the ids of the images that it has given to running services
  * @param services the services after it
  * @param logs the last lines of the replicas that it has replaced, by their names. Only
- * older nodes write them
+ * early reports have them
  * @param replaced {@code node/id} of these replicas, whose hosts keep their logs
  * @param pulled the images that the deploys of the project have pulled or built, and not
  * removed yet
+ * @param findings the objections that were accepted, and the dangers that the project has
  */
 public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author,
 		Map<String, String> changes, List<String> newImages, Map<String, Service> services, Map<String, String> logs,
-		Map<String, String> replaced, @Nullable Failure failure, List<Deploy.Image> pulled) {
+		Map<String, String> replaced, @Nullable Failure failure, List<Deploy.Image> pulled,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings) {
+
+	public static final int MOST_FINDINGS = 100;
 
 	/** The most replicas in {@link #replaced}. */
 	public static final int MOST_REPLACED = 32;
 
-	static final DeployReport NONE = of("", null);
+	static final DeployReport NONE = of("", null, List.of());
 
-	/**
-	 * Accepts the reports of older nodes, which lack {@code replaced} and {@code pulled}.
-	 */
+	/** Accepts the stored reports that lack the last components. */
 	public DeployReport {
 		replaced = Objects.requireNonNullElse(replaced, Map.of());
 		pulled = Objects.requireNonNullElse(pulled, List.of());
+		findings = Objects.requireNonNullElse(findings, List.of());
 	}
 
-	public static DeployReport of(String commit, @Nullable String author) {
-		return new DeployReport(commit, author, Map.of(), List.of(), Map.of(), Map.of(), Map.of(), null, List.of());
+	public static DeployReport of(String commit, @Nullable String author, List<Finding> findings) {
+		return new DeployReport(commit, author, Map.of(), List.of(), Map.of(), Map.of(), Map.of(), null, List.of(),
+				findings);
 	}
 
 	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
 		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.replaced,
-				this.failure, this.pulled);
+				this.failure, this.pulled, this.findings);
 	}
 
 	public DeployReport ended(Map<String, Service> services, Map<String, String> replaced) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, this.logs, replaced,
-				this.failure, this.pulled);
+				this.failure, this.pulled, this.findings);
 	}
 
 	DeployReport with(Failure failure) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
-				this.replaced, failure, this.pulled);
+				this.replaced, failure, this.pulled, this.findings);
 	}
 
 	public DeployReport withPulled(List<Deploy.Image> pulled) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
-				this.replaced, this.failure, pulled);
+				this.replaced, this.failure, pulled, this.findings);
+	}
+
+	/**
+	 * An objection that was accepted, or a danger that the project has already.
+	 *
+	 * @param kind the label of its kind, which a later version can have added
+	 */
+	public record Finding(String kind, String text, boolean accepted) {
+
+		public static Finding of(Findings.Fact fact, boolean accepted) {
+			return new Finding(fact.kind().label(), fact.text(), accepted);
+		}
+
+		public boolean is(Findings.Fact fact) {
+			return equals(of(fact, this.accepted));
+		}
+
 	}
 
 	/**

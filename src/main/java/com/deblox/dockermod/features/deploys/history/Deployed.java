@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record Deployed(long number, String time, String by, @Nullable String author, Map<String, String> images,
 		@Nullable Long rollbackTo, @Nullable Map<String, String> files, String commit, Map<String, String> changes,
 		boolean failed, @Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced,
-		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostImages) {
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostImages,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeployReport.Finding> findings) {
 
 	/**
 	 * Adds the files or the logs only if the client has named the number of this deploy.
@@ -39,7 +40,7 @@ public record Deployed(long number, String time, String by, @Nullable String aut
 				(withFiles != null && withFiles == deploy.number()) ? deploy.files() : null, report.commit(),
 				report.changes(), deploy.state() != Deploy.State.DONE, (failure != null) ? failure.error() : null,
 				(failure != null && hasLogs) ? failure.log() : null, hasLogs ? logsOf(report, lastLines) : null,
-				lostImages);
+				lostImages, report.findings());
 	}
 
 	private static Map<String, String> logsOf(DeployReport report, UnaryOperator<Map<String, String>> lastLines) {

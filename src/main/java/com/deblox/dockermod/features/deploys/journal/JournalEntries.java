@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.deploys.checks.PresentDangers;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
@@ -56,7 +57,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
 			.withFiles(goal.files(), goal.versions())
 			.with(Deploy.Journal.open(caller, this.places.self(), former))
-			.withReport(DeployReport.of(commit, author).withPulled(own));
+			.withReport(DeployReport.of(commit, author, PresentDangers.toRecord(run.plan())).withPulled(own));
 		return new JournalWriter(first, this.history, this.places, run.progress());
 	}
 

@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.MountRequest;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -66,21 +67,22 @@ public final class AnonymousVolumes {
 				if (now.filter((mount) -> DockerFormat.isId(mount.name())).isPresent()) {
 					if (!now.get().name().equals(volume) && exists.test(volume)) {
 						plan.findings()
-							.warn("The service " + name + " keeps its current " + path + ". Its data of deploy "
-									+ earlier.number() + " is in the volume " + volume + ".");
+							.report(FindingKind.FORMER_VOLUME, "The service " + name + " keeps its current " + path
+									+ ". Its data of deploy " + earlier.number() + " is in the volume " + volume + ".");
 					}
 				}
 				else if (exists.test(volume)) {
 					now.ifPresent((named) -> plan.findings()
-						.object("The service " + name + " would get its anonymous volume " + volume + " at " + path
-								+ " again, and no longer see what " + named.name() + " has."));
+						.report(FindingKind.EMPTY_STORAGE, "The service " + name + " would get its anonymous volume "
+								+ volume + " at " + path + " again, and no longer see what " + named.name() + " has."));
 					found.computeIfAbsent(name + "/" + number, (key) -> new HashMap<>()).put(path, volume);
 				}
 				else {
 					plan.findings()
-						.object("The service " + name + " would start with an empty " + path
-								+ ", because its anonymous volume " + volume
-								+ " is gone or out of your reach: ask an administrator for its data.");
+						.report(FindingKind.EMPTY_STORAGE,
+								"The service " + name + " would start with an empty " + path
+										+ ", because its anonymous volume " + volume
+										+ " is gone or out of your reach: ask an administrator for its data.");
 				}
 			})));
 		return found;

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.StaticProxies;
@@ -150,7 +151,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 			.stream()
 			.filter((step) -> step.is(Action.RECREATE) && changes.hasDrifted(step))
 			.forEach((step) -> plan.findings()
-				.object("The service " + step.service()
+				.report(FindingKind.UNDONE_UPDATE, "The service " + step.service()
 						+ " has got another image, other settings or more replicas since the last deploy, and a restart would undo that: deploy that change first."));
 	}
 

@@ -12,6 +12,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,9 @@ public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progr
 	}
 
 	public void printAcceptedObjections() {
-		this.plan.findings().objections().forEach(this.progress::print);
+		this.plan.findings()
+			.select(Findings.Standing.OBJECTION)
+			.forEach((one) -> this.progress.print("Accepted " + one.kind().label() + ": " + one.text()));
 	}
 
 	/** An editor needs the versions of the saved files for its next apply. */

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
@@ -22,6 +23,7 @@ import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.filesnapshots.SnapshotId;
 import com.deblox.dockermod.features.filesnapshots.Snapshots;
+import com.deblox.dockermod.features.projectfiles.Acceptance;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.Origin;
@@ -180,7 +182,7 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 		Origin origin = (extras.restarted() != null) ? Origin.LAST_DEPLOY : (earlier != null) ? Origin.HISTORY
 				: (place.kind() == Kind.OF_CLIENT) ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
 		ProjectDraft draft = new ProjectDraft(wanted.texts(), ProjectDraft.versionsOf(onHost ? there : place.kept()),
-				onHost, ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept"));
+				onHost, ProjectDraft.flag(json, "recreate"), Acceptance.in(json));
 		DeployRequest.Files sides = new DeployRequest.Files(wanted, ProjectTree.of(lastWritten(place.stored(), there)),
 				there, place.findings());
 		return new DeployRequest(origin, draft, onHost ? layout : layout.withoutFiles(), images, sides,
@@ -207,11 +209,12 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 							+ ", in the new folder");
 		}
 		if (isHere && known.hasFilesOnHost()) {
-			// an older command lacks both options, so it only gets a warning
-			findings.objectOrWarn(json.path("options").has("moved"), "The project " + project.name()
-					+ " has its folder and its data in " + known.folder() + " on " + project.node()
-					+ ", and this deploy comes from " + folder
-					+ ": add --folder-moved if the project is there now, or --from-checkout to keep its folder.");
+			// the API promises only a warning to a client that lacks the option
+			findings.report(json.path("options")
+				.has("moved") ? FindingKind.OTHER_PROJECT : FindingKind.HOST_FILE, "The project " + project.name()
+						+ " has its folder and its data in " + known.folder() + " on " + project.node()
+						+ ", and this deploy comes from " + folder
+						+ ": add --folder-moved if the project is there now, or --from-checkout to keep its folder.");
 		}
 		Kind kind = this.files.open(project, known, List.of(), context).onHost() ? Kind.ON_HOST : Kind.IN_CLUSTER;
 		return new Place(project, stored, known, known.folder(), kind, findings);
@@ -243,7 +246,9 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 		if (json == null) {
 			options.unsent().forEach((name, digest) -> {
 				if (!digest.equals(seen.unsent().get(name))) {
-					place.findings().warn("The cluster has no copy of " + name + ", so it is not rolled back.");
+					place.findings()
+						.report(FindingKind.UNDELIVERED_FILE, "The cluster has no copy of " + name
+								+ ", so it is not rolled back: put its former text there yourself.");
 				}
 			});
 		}

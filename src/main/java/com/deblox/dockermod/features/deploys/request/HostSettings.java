@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.Findings;
@@ -55,7 +56,7 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 				&& texts.getOrDefault(".env", "")
 					.lines()
 					.anyMatch((line) -> line.matches("\\s*(export +)?COMPOSE_FILE *=.*"))) {
-			this.findings.object("The file .env in " + this.place
+			this.findings.report(FindingKind.HOST_SETTINGS, "The file .env in " + this.place
 					+ " sets COMPOSE_FILE, which would not count: name the compose files with --file.");
 		}
 		return added;
@@ -73,13 +74,14 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 			.toList()) {
 			if (name.equals(".env") ? (stored != null && !last.containsKey(name))
 					: !known.composeFiles().contains(name)) {
-				this.findings.object("The file " + name + " in " + this.place
+				this.findings.report(FindingKind.HOST_SETTINGS, "The file " + name + " in " + this.place
 						+ " would count from now on, and the project has run without it: check it, or delete it there.");
 			}
 			else if (last.containsKey(DeployOptions.FILE) && last.containsKey(name) && !options.cameFromOwnFolder()
 					&& !options.ofHost().contains(name)) {
-				this.findings.object("The last deploy has sent " + name + ", and this one lacks it, but its copy in "
-						+ this.place + " would still count: check it, or delete it there.");
+				this.findings.report(FindingKind.HOST_SETTINGS,
+						"The last deploy has sent " + name + ", and this one lacks it, but its copy in " + this.place
+								+ " would still count: check it, or delete it there.");
 			}
 		}
 	}
@@ -89,13 +91,14 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 		List<String> taken = new ArrayList<>();
 		new TreeMap<>(this.reader.apply(names)).forEach((name, text) -> {
 			if (text.contains(ProjectTree.UNREADABLE)) {
-				this.findings.object("The file " + name + " in " + this.place
+				this.findings.report(FindingKind.HOST_SETTINGS, "The file " + name + " in " + this.place
 						+ " would not count, because it is too large, no text, or a link out of that folder: replace it with a text file.");
 			}
 			else {
 				texts.put(name, text);
 				taken.add(name);
-				this.findings.warn("The project also uses the file " + name + " in " + this.place + ".");
+				this.findings.report(FindingKind.HOST_FILE,
+						"The project also uses the file " + name + " in " + this.place + ".");
 			}
 		});
 		return taken;

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,6 +17,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.SiteLabels;
@@ -25,6 +25,7 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.ingress.sites.IgnoredLabels;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -35,52 +36,29 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record DeploySites(SitePlans plans, FileHosts hosts, SiteRisks risks) implements FeatureCheck {
 
-	/**
-	 * Objects to a service that would not get the requests for its domains. An unchanged
-	 * one only gets a warning.
-	 */
+	/** Reports the services that would not get the requests for their domains. */
 	@Override
 	public void checkPlan(Planned plan) {
-		plan.model()
-			.services()
-			.forEach((name, service) -> findIgnoredLabels(name, service)
-				.forEach((text) -> plan.findings().object(text)));
-		plan.model().services().forEach((name, service) -> checkProtection(plan, name, service));
 		plan.model().services().forEach((name, service) -> {
 			IgnoredLabels ignored = new IgnoredLabels(service.path("labels"), " of the service " + name);
-			ignored.findUnknown(false).forEach(plan.findings()::warn);
-			boolean runsSo = plan.containers()
-				.getOrDefault(name, List.of())
-				.stream()
-				.anyMatch((row) -> new IgnoredLabels(row.labels(), "").findIncomplete().findAny().isPresent());
-			ignored.findIncomplete()
-				.forEach((text) -> plan.findings().objectOrWarn(!runsSo && plan.isNewVersion().test(name), text));
+			Stream.of(findIgnoredLabels(name, service), ignored.findIncomplete(), ignored.findUnknown(false))
+				.flatMap(Function.identity())
+				.forEach(plan.findings().of(FindingKind.IGNORED_LABEL));
+			checkProtection(plan, name, service);
 		});
 		this.risks.check(plan);
 		// before its build, the image of a service can still expose other ports
-		findObstacles(services(plan, (service) -> !service.has("build")),
-				(name, text) -> plan.findings().objectOrWarn(plan.isNewVersion().test(name), text));
+		findObstacles(services(plan, (service) -> !service.has("build")), plan.findings().of(FindingKind.BROKEN_SITE));
 	}
 
-	/**
-	 * Objects to a site whose password stands in the labels of another proxy. One that
-	 * already runs so only gets a warning.
-	 */
+	/** Reports a site whose password stands in the labels of another proxy. */
 	private void checkProtection(Planned plan, String name, JsonNode service) {
 		ObjectNode labels = JsonNodeFactory.instance.objectNode();
 		service.path("deploy").path("labels").forEachEntry(labels::set);
 		service.path("labels").forEachEntry(labels::set);
-		this.plans.findLostProtection(labels).ifPresent((reason) -> {
-			// no container shows the labels below deploy
-			boolean isBelowDeploy = this.plans.findLostProtection(service.path("labels")).isEmpty();
-			boolean runsSo = plan.containers()
-				.getOrDefault(name, List.of())
-				.stream()
-				.anyMatch((row) -> Stream.of(Labels.DOMAIN, Labels.MIDDLEWARES)
-					.allMatch((label) -> row.label(label).equals(labels.path(label).asString("")))
-						&& (isBelowDeploy || this.plans.findLostProtection(row.labels()).isPresent()));
-			plan.findings().objectOrWarn(!runsSo, "The service " + name + " has a domain, and " + reason + ".");
-		});
+		this.plans.findLostProtection(labels)
+			.ifPresent((reason) -> plan.findings()
+				.report(FindingKind.IGNORED_PROTECTION, "The service " + name + " has a domain, and " + reason + "."));
 	}
 
 	/** A site would lack its domain or its password without a word. */
@@ -124,23 +102,27 @@ public record DeploySites(SitePlans plans, FileHosts hosts, SiteRisks risks) imp
 							() -> addresses.forEach((address) -> output.accept("Site of " + name + ": " + address)));
 			}
 		});
-		findObstacles(services, (name, text) -> {
-			if (!plan.findings().objections().contains(text) && !plan.findings().warnings().contains(text)) {
+		findObstacles(services, (text) -> {
+			if (!plan.findings().has(new Findings.Fact(FindingKind.BROKEN_SITE, text))) {
 				failures.add(text);
 			}
 		});
 		return failures;
 	}
 
-	private void findObstacles(Map<String, SitePlans.Service> services, BiConsumer<String, String> report) {
+	private void findObstacles(Map<String, SitePlans.Service> services, Consumer<String> report) {
 		services.forEach((name, service) -> this.plans.findObstacles(service)
-			.forEach((obstacle) -> report.accept(name,
-					"The domain of the service " + name + " cannot work, because " + obstacle + ".")));
-		services.forEach((name, service) -> services
-			.forEach((otherName, other) -> SitePlans.findShared(service.labels(), other.labels())
-				.filter((address) -> name.compareTo(otherName) < 0)
-				.ifPresent((address) -> report.accept(name, "The services " + name + " and " + otherName
-						+ " would share the requests for " + address + ": give one of them another domain or path."))));
+			.forEach((obstacle) -> report
+				.accept("The domain of the service " + name + " cannot work, because " + obstacle + ".")));
+		services
+			.forEach(
+					(name, service) -> services
+						.forEach(
+								(otherName, other) -> SitePlans.findShared(service.labels(), other.labels())
+									.filter((address) -> name.compareTo(otherName) < 0)
+									.ifPresent((address) -> report.accept("The services " + name + " and " + otherName
+											+ " would share the requests for " + address
+											+ ": give one of them another domain or path."))));
 	}
 
 	private Map<String, SitePlans.Service> services(Planned plan, Predicate<JsonNode> hasFinalImage) {

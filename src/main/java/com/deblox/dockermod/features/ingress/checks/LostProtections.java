@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.ingress.sites.DomainLabels;
@@ -44,7 +45,16 @@ public record LostProtections(Function<String, @Nullable Middleware> stored) {
 			.toList();
 		before.addAll(ofOthers);
 		after.addAll(ofOthers);
-		compare(before, after).forEach(plan.findings()::warn);
+		// whoever rolls back has not written the labels of that version
+		List<SiteAddress> opened = plan.model()
+			.all("services")
+			.filter((service) -> !plan.isRollback())
+			.flatMap((service) -> DomainLabels.openedIn(service.path("labels")).stream())
+			.toList();
+		String remedy = plan.isRollback() ? " To keep it, deploy the former version with today's labels."
+				: " Keep that name in the label " + Labels.MIDDLEWARES
+						+ ", or give that label an empty value if the address is public.";
+		compare(before, after, opened).map((loss) -> loss + remedy).forEach(plan.findings().of(FindingKind.OPEN_SITE));
 	}
 
 	private static Stream<Route> routesIn(JsonNode labels) {
@@ -52,13 +62,14 @@ public record LostProtections(Function<String, @Nullable Middleware> stored) {
 				: DomainLabels.routesIn(labels).stream().map((route) -> new Route(route.site(), route.middlewares()));
 	}
 
-	Stream<String> compare(List<Route> before, List<Route> after) {
+	Stream<String> compare(List<Route> before, List<Route> after, List<SiteAddress> opened) {
 		List<SiteAddress> all = Stream.concat(before.stream(), after.stream()).map(Route::site).toList();
 		List<SiteAddress> wildcards = all.stream().filter(SiteAddress::isWildcard).toList();
 		return Stream.concat(all.stream(), all.stream().flatMap((site) -> pathsAt(site.domain(), wildcards)))
 			.distinct()
 			.flatMap((address) -> routeFor(address, before)
-				.flatMap((old) -> routeFor(address, after).flatMap((next) -> describe(address, old, next)))
+				.flatMap((old) -> routeFor(address, after).filter((next) -> !opened.contains(next.site()))
+					.flatMap((next) -> describe(address, old, next)))
 				.stream());
 	}
 

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
@@ -37,9 +38,9 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 			if (hasDomain(service)) {
 				checkRestart(plan, name, service);
 				new LostProtections(this.store::middleware).findWeakerRoutes(service.path("labels"))
-					.forEach(plan.findings()::warn);
+					.forEach(plan.findings().of(FindingKind.IGNORED_PROTECTION));
 				new LostProtections(this.store::middleware).findBypasses(service.path("labels"))
-					.forEach(plan.findings()::warn);
+					.forEach(plan.findings().of(FindingKind.IGNORED_PROTECTION));
 				DomainLabels.routesIn(service.path("labels")).forEach((route) -> checkHandover(plan, name, route));
 			}
 		});
@@ -47,7 +48,7 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 		if (hasSites) {
 			this.sites.stuckProxies()
 				.forEach((host) -> plan.findings()
-					.warn("New containers have downtime at the ingress host " + host
+					.report(FindingKind.DOWNTIME, "New containers have downtime at the ingress host " + host
 							+ ", because its proxy takes no new routes: 'dockermod ingress' tells an administrator why."));
 		}
 		if (hasSites && this.sites.stateOf(new NodeName(plan.project().node())) == Sites.HostState.FAILING
@@ -63,12 +64,12 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 	private static void announceNewProxy(FeatureCheck.Planned plan, String former) {
 		if (plan.changesNetwork()) {
 			plan.findings()
-				.object("If this deploy fails, " + former
+				.report(FindingKind.NO_ROLLBACK, "If this deploy fails, " + former
 						+ " cannot return, because a network changes: leave that network as it is, and put the sites into a new one.");
 		}
 		else {
 			plan.findings()
-				.warn("The sites have downtime from the stop of " + former
+				.report(FindingKind.DOWNTIME, "The sites have downtime from the stop of " + former
 						+ " to the end of the deploy, because the ingress host takes its ports only when no rollback needs them.");
 		}
 	}
@@ -97,8 +98,9 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 						.allMatch((row) -> row.status().equals("running"));
 			String hosts = places.stream().map(NodeName::value).collect(Collectors.joining(" "));
 			if (this.store.hosts().containsAll(places) && (hasSites || isTaken)) {
+				boolean fails = plan.isNewVersion().test(name) ? isTaken || hasDomain(service) : isTaken && starts;
 				plan.findings()
-					.objectOrWarn(plan.isNewVersion().test(name) ? isTaken || hasDomain(service) : isTaken && starts,
+					.report(fails ? FindingKind.TAKEN_PORT : FindingKind.RESERVED_PORT,
 							"The service " + name + " publishes the port " + port
 									+ ", which the proxy of its ingress host needs: remove that from its ports"
 									+ (hasDomain(service) ? "." : ", and use the label " + Labels.DOMAIN
@@ -154,7 +156,7 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 		service.path("environment").propertyNames().forEach(spec.putArray("Env")::add);
 		if (!policy.matches("any|always|unless-stopped") && ReschedulePolicy.askedIn(spec) == null) {
 			plan.findings()
-				.warn("The site of the service " + name
+				.report(FindingKind.NO_RESTART, "The site of the service " + name
 						+ " stays down after a reboot of its host: add \"restart: unless-stopped\".");
 		}
 	}
@@ -172,7 +174,7 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 					.anyMatch((site) -> site.covers(route.site()));
 		if (isClosed) {
 			plan.findings()
-				.warn(route.site() + " has downtime until " + name
+				.report(FindingKind.DOWNTIME, route.site() + " has downtime until " + name
 						+ " is ready, because no other route answers for a protected path.");
 		}
 		List<String> served = running(plan).flatMap((row) -> SitePlans.addressesIn(row.labels()).stream())
@@ -181,14 +183,14 @@ public record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
 		if (!served.contains(route.site().domain())
 				&& served.contains(SiteAddress.wildcardOver(route.site().domain()))) {
 			plan.findings()
-				.warn(route.site() + " can have downtime until " + name
+				.report(FindingKind.DOWNTIME, route.site() + " can have downtime until " + name
 						+ " is ready, because a wildcard does not answer for an exact name.");
 		}
 		former.stream()
 			.filter((row) -> !row.label(Labels.SERVICE).equals(name) && !isPlainRename(plan, row, name))
 			.forEach((row) -> plan.findings()
-				.warn(route.site() + " can have downtime, because " + row.label(Labels.SERVICE) + " may stop before "
-						+ name + " is ready."));
+				.report(FindingKind.DOWNTIME, route.site() + " can have downtime, because " + row.label(Labels.SERVICE)
+						+ " may stop before " + name + " is ready."));
 	}
 
 	private static boolean isPlainRename(FeatureCheck.Planned plan, ContainerSummary old, String name) {

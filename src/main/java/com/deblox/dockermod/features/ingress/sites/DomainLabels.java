@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.ingress.sites;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +108,19 @@ public record DomainLabels(String owner, List<Route> routes, @Nullable IngressEx
 			.filter((label) -> label.getKey().startsWith(Labels.DOMAIN) && !label.getValue().isBlank())
 			.map((label) -> label.getKey().substring(Labels.DOMAIN.length()))
 			.toList();
+	}
+
+	/** Returns the addresses that an empty label of middlewares opens on purpose. */
+	public static List<SiteAddress> openedIn(JsonNode labels) {
+		Map<String, String> own = routesIn(labels).isEmpty() ? Map.of() : select(labels);
+		List<SiteAddress> opened = new ArrayList<>();
+		for (String suffix : own.isEmpty() ? List.<String>of() : suffixesIn(own)) {
+			String middlewares = own.getOrDefault(Labels.MIDDLEWARES + suffix, own.get(Labels.MIDDLEWARES));
+			if (middlewares != null && middlewares.isBlank()) {
+				opened.addAll(parseSites(Label.find(own, Labels.DOMAIN, suffix)));
+			}
+		}
+		return opened;
 	}
 
 	/** Returns the routes without their default ports, or none if a label is wrong. */

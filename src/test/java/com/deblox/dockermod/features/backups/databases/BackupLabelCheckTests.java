@@ -63,8 +63,8 @@ class BackupLabelCheckTests {
 		new BackupLabelCheck().checkPlan(
 				new FeatureCheck.Planned(new ProjectId("p", "", "a"), Caller.NODE, new ComposeModel("p", "/srv", model),
 						Map.of(), (service) -> true, (name) -> image, false, findings, false));
-		assertThat(findings.objections()).isEmpty();
-		return findings.warnings();
+		assertThat(findings.warnings()).isEmpty();
+		return findings.objections();
 	}
 
 }

@@ -55,8 +55,9 @@ class FindingsTests {
 				new ImageDetails(json("{'Config': {'Env': ['PATH=/']}}")))
 			.report(json("{'environment': {'BLANK': '', 'PASSED': null, 'REMOVED': '1', 'MODE': 'dev'}}"), Set.of(),
 					this.findings);
-		assertThat(this.findings.objections()).singleElement().asString().contains("variables BLANK, FILE, PASSED,");
-		assertThat(this.findings.warnings()).singleElement().asString().contains("another value for the variable MODE");
+		assertThat(this.findings.objections()).satisfiesExactly(
+				(text) -> assertThat(text).contains("variables BLANK, FILE, PASSED,"),
+				(text) -> assertThat(text).contains("another value for the variable MODE"));
 	}
 
 	@Test

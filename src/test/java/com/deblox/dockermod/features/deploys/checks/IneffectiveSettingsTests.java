@@ -1,8 +1,10 @@
 package com.deblox.dockermod.features.deploys.checks;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +49,10 @@ class IneffectiveSettingsTests {
 		Object file = new Yaml()
 			.load("{services: {web: {hostname: front}, report: {%s}}, volumes: {data: {name: shop_data, labels: {%s}}}}"
 				.formatted(settings.replace("JOB", "dockermod.schedule: never"), ofVolume));
-		return new IneffectiveSettings(new ComposeModel("shop", "/srv", JsonMapper.shared().valueToTree(file))).find();
+		Findings findings = new Findings();
+		new IneffectiveSettings(new ComposeModel("shop", "/srv", JsonMapper.shared().valueToTree(file)))
+			.report(findings);
+		return Stream.concat(findings.objections().stream(), findings.warnings().stream()).toList();
 	}
 
 }

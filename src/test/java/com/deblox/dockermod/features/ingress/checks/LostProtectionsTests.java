@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.ingress.IngressBeans;
+import com.deblox.dockermod.features.ingress.sites.DomainLabels;
 import com.deblox.dockermod.features.ingress.sites.Middleware;
 import com.deblox.dockermod.features.ingress.sites.SiteAddress;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,21 @@ class LostProtectionsTests {
 					*=office =office   | *=office           | ''
 					""")
 	void compareNamesEachAddressThatAnswersWithoutItsProtection(String before, String after, String warning) {
-		assertThat(String.join("", new LostProtections(STORED::get).compare(routes(before), routes(after)).toList()))
+		assertThat(String.join("",
+				new LostProtections(STORED::get).compare(routes(before), routes(after), List.of()).toList()))
 			.isEqualTo(warning);
+	}
+
+	@Test
+	void emptyLabelOpensOnlyItsOwnRoutesOnPurpose() {
+		List<SiteAddress> opened = DomainLabels
+			.openedIn(IngressBeans.labels("domain=x.a.test", "domain.api=x.a.test/api", "middlewares.api="));
+		assertThat(new LostProtections(STORED::get).compare(routes("=office /api=office"), routes("=zip /api=zip"),
+				opened))
+			.containsExactly("x.a.test loses its protection by office, and will be open to everybody.");
+		assertThat(DomainLabels
+			.openedIn(IngressBeans.labels("domain=x.a.test", "domain.api=x.a.test/api", "middlewares="))).hasSize(2);
+		assertThat(DomainLabels.openedIn(IngressBeans.labels("middlewares="))).isEmpty();
 	}
 
 	@Test
