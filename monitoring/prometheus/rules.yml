@@ -4,10 +4,7 @@ groups:
   - name: dockermod
     rules:
       - alert: DockerModNodeLost
-        # An older node does not count the stopped ones.
-        expr: >-
-          max(dockermod_nodes{state="lost"} - ignoring(state) dockermod_nodes_stopped
-          or ignoring(state) dockermod_nodes{state="lost"}) > 0
+        expr: max(dockermod_nodes{state="lost"} - ignoring(state) dockermod_nodes_stopped) > 0
         for: 15s
         labels: {severity: critical}
         annotations:

@@ -111,9 +111,6 @@ logging:
     ecs:
       service:
         node-name: ${dockermod.node.in-logs:?}
-  # Settings of released versions use this name.
-  group:
-    "[com.deblox.dockermod.peer]": com.deblox.dockermod.cluster.peer
   level:
     com.hazelcast: warn
     # It logs each failed connection to a daemon that is down, and at the level debug all secrets in requests.

@@ -29,8 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class EventLines {
 
-	// The log settings of released versions use this name.
-	private static final Logger logger = LoggerFactory.getLogger("com.deblox.dockermod.base.engine.EventLines");
+	private static final Logger logger = LoggerFactory.getLogger(EventLines.class);
 
 	/** Below the limit of what a client may leave unread. */
 	private static final int LONGEST = 1000 * 1000;
