@@ -3,7 +3,7 @@
   import uPlot from 'uplot';
   import 'uplot/dist/uPlot.min.css';
   import { theme } from '../frame/theme.svelte';
-  import { colourOf, COLOURS, scaleOf, type Happening, type Values } from '../history/series';
+  import { colourOf, COLOURS, scaleOf, type Happening, type Values } from '../charts/series';
   import { bytes, percent, timeOfDay } from '../shared/format';
 
   interface Props {

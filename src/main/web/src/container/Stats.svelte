@@ -3,10 +3,10 @@
   import { containers } from '../data/containers.svelte';
   import { nodes } from '../data/nodes.svelte';
   import { isMeasured, type Stats } from '../data/stats.svelte';
-  import Happenings from '../history/Happenings.svelte';
-  import { History } from '../history/history.svelte';
-  import { beginOf, happeningsOf, timesOf } from '../history/series';
-  import { realName } from '../history/temporary';
+  import Happenings from '../charts/Happenings.svelte';
+  import { History } from '../charts/history.svelte';
+  import { beginOf, happeningsOf, timesOf } from '../charts/series';
+  import { realName } from '../charts/temporary';
   import Warning from '../shared/Warning.svelte';
   import Chart from './Chart.svelte';
 

@@ -1,6 +1,6 @@
 import { node } from '../api/node.svelte';
 import type { ClusterEvent, Container, ContainerPage, ListedNode } from '../api/types';
-import { isTemporary } from '../history/temporary';
+import { isTemporary } from '../charts/temporary';
 import { events } from './events.svelte';
 import { keyOf } from './key';
 import { projectOf } from './search';

@@ -2,7 +2,7 @@
   import { node as asked } from '../api/node.svelte';
   import type { ClusterNode } from '../api/types';
   import { nodes } from '../data/nodes.svelte';
-  import HostHistory from '../history/HostHistory.svelte';
+  import HostHistory from '../charts/HostHistory.svelte';
   import { copy } from '../shared/copy';
   import Dialog from '../shared/Dialog.svelte';
   import { count, exact } from '../shared/format';

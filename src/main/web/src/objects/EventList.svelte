@@ -5,7 +5,7 @@
   import type { ClusterEvent } from '../api/types';
   import { addressOf, placeOfContainer } from '../compose/link';
   import { events } from '../data/events.svelte';
-  import { foldEvents } from '../history/temporary';
+  import { foldEvents } from '../charts/temporary';
   import { screenOf } from '../list/links';
   import Empty from '../shared/Empty.svelte';
   import { exact, timeOfDay } from '../shared/format';

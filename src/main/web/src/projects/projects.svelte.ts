@@ -2,7 +2,7 @@ import { node } from '../api/node.svelte';
 import type { Container } from '../api/types';
 import { addressOf, type Place, placeOfContainer } from '../compose/link';
 import { containers } from '../data/containers.svelte';
-import { isTemporary } from '../history/temporary';
+import { isTemporary } from '../charts/temporary';
 import type { Backup, Stored } from './types';
 
 export interface Overview extends Place {

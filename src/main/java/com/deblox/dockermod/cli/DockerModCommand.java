@@ -10,7 +10,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.settings.ProgramVersion;
-import com.deblox.dockermod.cli.backups.BackupServers;
+import com.deblox.dockermod.cli.backups.setup.BackupServers;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.help.ManualPage;

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.backups.HostRecovery;
+import com.deblox.dockermod.cli.backups.recovery.HostRecovery;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;

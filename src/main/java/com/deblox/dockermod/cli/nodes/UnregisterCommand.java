@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.backups.HostLoss;
+import com.deblox.dockermod.cli.backups.recovery.HostLoss;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import org.jspecify.annotations.Nullable;

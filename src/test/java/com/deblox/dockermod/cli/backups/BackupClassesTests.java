@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BackupClassesTests {
 
-	private static final String FOLDER = NightlyRun.class.getPackageName();
+	private static final String FOLDER = BackupsCommand.class.getPackageName();
 
 	@Test
 	void filesHaveNoCycle() {
@@ -25,8 +25,8 @@ class BackupClassesTests {
 
 		@Override
 		public SliceIdentifier getIdentifierOf(JavaClass type) {
-			return type.getPackageName().equals(FOLDER) ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
-					: SliceIdentifier.ignore();
+			return type.getPackageName().startsWith(FOLDER)
+					? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", "")) : SliceIdentifier.ignore();
 		}
 
 		@Override

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.ClusterHosts;
+import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -10,6 +10,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.ClusterHosts;
+import com.deblox.dockermod.cli.backups.cluster.LeaseHolder;
+import com.deblox.dockermod.cli.backups.repository.DeadHosts;
+import com.deblox.dockermod.cli.backups.repository.RepositoryContents;
+import com.deblox.dockermod.cli.backups.repository.ResticLock;
+import com.deblox.dockermod.cli.backups.repository.ResticLocks;
+import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -11,6 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.cli.backups.archives.BackupContents;
+import com.deblox.dockermod.cli.backups.cluster.LeaseHolder;
+import com.deblox.dockermod.cli.backups.recovery.RecoveryPlan;
+import com.deblox.dockermod.cli.backups.repository.NightlySettings;
+import com.deblox.dockermod.cli.backups.repository.Repository;
+import com.deblox.dockermod.cli.backups.repository.RepositoryContents;
+import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;

@@ -1,0 +1,281 @@
+package com.deblox.dockermod.cli.backups.archives;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.repository.StoredBackup;
+import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.Table;
+import com.deblox.dockermod.cli.output.TextFormat;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Saves each project, and the data outside projects, and goes on after a failure.
+ */
+public final class BackupSeries {
+
+	private static final String COMPLETE = "complete";
+
+	private static final String FAILED = "failed";
+
+	private final NodeClient node;
+
+	private final BackupOutput output;
+
+	private final UnaryOperator<DockerPath> withMode;
+
+	private final Destination destination;
+
+	/** The volumes in the complete archives so far, each after its host. */
+	private final Set<String> saved = new HashSet<>();
+
+	private final Map<BackupSubject, Row> results = new LinkedHashMap<>();
+
+	private final List<String> problems = new ArrayList<>();
+
+	public BackupSeries(NodeClient node, BackupOutput output, UnaryOperator<DockerPath> withMode,
+			Destination destination) {
+		this.node = node;
+		this.output = output;
+		this.withMode = withMode;
+		this.destination = destination;
+	}
+
+	/** Ends with a table. */
+	public Result run(boolean dryRun, Clock clock) {
+		JsonNode list = list();
+		List<BackupSubject> subjects = BackupSubject.allOf(CliJson.printableCopy(list.path("subjects")));
+		List<String> errors = CliJson.texts(list, "errors");
+		if (dryRun || !this.destination.waits()) {
+			subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
+			subjects.stream()
+				.sorted(Comparator.comparing((one) -> !dryRun && !one.owner().isEmpty()))
+				.filter((one) -> isDue(one) && this.destination.takes(one, this::list))
+				.forEachOrdered((one) -> save(one, dryRun));
+		}
+		else {
+			saveAll(subjects, errors, clock);
+		}
+		errors.forEach(this.output::error);
+		this.problems.forEach(this.output::error);
+		Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
+		this.results.forEach(
+				(subject, row) -> table.row(subject.kind(), subject.fullName(), row.result(), row.size(), row.file()));
+		table.print(this.output.out());
+		List<BackupSubject> all = List.copyOf(this.results.keySet());
+		List<BackupSubject> lacking = all.stream().filter((one) -> !isComplete(one)).toList();
+		this.output
+			.say((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
+					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
+		return new Result((errors.isEmpty() && lacking.isEmpty() && this.problems.isEmpty()) ? ExitStatus.SUCCESS
+				: this.results.values().stream().map(Row::result).allMatch(FAILED::equals) ? ExitStatus.FAILED
+						: ExitStatus.PARTIAL,
+				all, lacking, errors, this.problems);
+	}
+
+	private JsonNode list() {
+		return this.node.exchange("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME);
+	}
+
+	/**
+	 * Saves one subject at a time, because restic tags a snapshot only while nothing else
+	 * writes. So the users' projects come last, the quickest first. Ending a slow backup
+	 * to let others pass would stop its services twice.
+	 */
+	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
+		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
+		BusyWait busy = new BusyWait(this::list, this::plan, (one) -> save(one, false), this::isComplete, clock,
+				this.output);
+		Predicate<BackupSubject> isFirst = (one) -> one.isProject() && one.owner().isEmpty();
+		subjects.stream().filter(isFirst).filter(this::isDue).forEachOrdered(busy::attempt);
+		List<BackupSubject> rest = subjects.stream()
+			.filter(isFirst.negate())
+			.sorted(Comparator.comparing(BackupSubject::isProject)
+				.thenComparing((one) -> one.isProject() ? this.destination.expectedTime(one) : Duration.ZERO))
+			.toList();
+		if (busy.hasAny() || !rest.isEmpty()) {
+			this.destination.beforeDelays(subjects, errors.isEmpty());
+		}
+		rest.stream().filter(this::isDue).forEachOrdered(busy::attempt);
+		busy.finish();
+	}
+
+	private void keep(StoredBackup recent) {
+		BackupSubject subject = recent.subject();
+		this.output.say("Another run has just saved " + subject.fullName() + ".");
+		new BackupContents(recent).volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume));
+		this.results.put(subject,
+				new Row(COMPLETE, TextFormat.memory(recent.size()), this.destination.fileOf(subject)));
+	}
+
+	/** The backup of a volume has all volumes of its containers. */
+	private boolean isDue(BackupSubject subject) {
+		return !isComplete(subject)
+				&& !(subject.kind().equals("volume") && this.saved.contains(subject.from() + "/" + subject.name()));
+	}
+
+	private boolean isComplete(BackupSubject subject) {
+		Row row = this.results.get(subject);
+		return row != null && row.result().equals(COMPLETE);
+	}
+
+	private void save(BackupSubject subject, boolean dryRun) {
+		if (!dryRun) {
+			this.destination.checkOpen();
+		}
+		String name = subject.fullName();
+		String file = this.destination.fileOf(subject);
+		try {
+			BackupDownload.Archive archive = dryRun ? preview(subject.toOrder())
+					: this.destination.store(subject, new BackupDownload(this.node, this.output,
+							request(DockerPath.of("cluster", "backups")), subject.toOrder(), name), file);
+			archive.errors().forEach((error) -> this.output.error(name + ": " + error));
+			archive.manifest()
+				.problems()
+				.forEach((problem) -> this.problems.add(name + " is saved, but does not run as before: " + problem));
+			String result = archive.errors().isEmpty() ? COMPLETE : "incomplete";
+			if (archive.errors().isEmpty()) {
+				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
+			}
+			this.results.put(subject, new Row(result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()), file));
+		}
+		catch (CommandException ex) {
+			this.output.error(name + ": " + ex.getMessage());
+			this.results.putIfAbsent(subject, new Row(FAILED, Listing.NONE, Listing.NONE));
+		}
+	}
+
+	private JsonNode plan(JsonNode order) {
+		return DryRun.preview(this.node, request(DockerPath.of("cluster", "backups", "preview")), order);
+	}
+
+	private BackupDownload.Archive preview(JsonNode order) {
+		JsonNode preview = plan(order);
+		return new BackupDownload.Archive(BackupInput.printable(preview), 0, CliJson.texts(preview, "errors"));
+	}
+
+	private DockerPath request(DockerPath path) {
+		return this.withMode.apply(path).with("empty", true);
+	}
+
+	private record Row(String result, String size, String file) {
+	}
+
+	/** Where the archives go. */
+	public interface Destination {
+
+		/** Fails if it takes no further archive, which ends the series. */
+		default void checkOpen() {
+		}
+
+		/** Whether the series returns to the projects that are busy. */
+		default boolean waits() {
+			return true;
+		}
+
+		/** Whether a series that does not wait saves a subject now. */
+		default boolean takes(BackupSubject subject, Supplier<JsonNode> list) {
+			return true;
+		}
+
+		/** Finds a complete backup that makes a new one needless. */
+		default Optional<StoredBackup> findRecent(BackupSubject subject) {
+			return Optional.empty();
+		}
+
+		/** Returns how long the backup will take, judging by the last one. */
+		default Duration expectedTime(BackupSubject subject) {
+			return Duration.ZERO;
+		}
+
+		/**
+		 * Runs before the data of users, and before the wait for busy projects.
+		 * @param areAll whether the list of subjects lacks none
+		 */
+		default void beforeDelays(List<BackupSubject> subjects, boolean areAll) {
+		}
+
+		String fileOf(BackupSubject subject);
+
+		BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file);
+
+	}
+
+	/**
+	 * The end of a series.
+	 *
+	 * @param lacking the subjects without a complete backup
+	 * @param errors why the list of subjects can lack some
+	 * @param problems the containers that do not run as before
+	 */
+	public record Result(int status, List<BackupSubject> subjects, List<BackupSubject> lacking, List<String> errors,
+			List<String> problems) {
+	}
+
+	/** The folder of {@code dockermod backups create --all}. */
+	public static final class Folder implements Destination {
+
+		private final Path path;
+
+		private final Clock clock;
+
+		private final Set<Path> files = new HashSet<>();
+
+		public Folder(Path path, Clock clock) {
+			DryRun.checkCreatable(path);
+			this.path = path;
+			this.clock = clock;
+		}
+
+		/** Two subjects can have names that differ only where a file's name cannot. */
+		@Override
+		public String fileOf(BackupSubject subject) {
+			String name = Stream
+				.of(subject.isProject() ? "" : subject.kind(), subject.name(), subject.owner(), subject.from())
+				.filter((part) -> !part.isEmpty())
+				.collect(Collectors.joining("."));
+			Instant now = this.clock.instant();
+			Path file = BackupDownload.fileIn(this.path, name, now);
+			return (this.files.add(file) ? file : BackupDownload.fileIn(this.path, name + "." + UUID.randomUUID(), now))
+				.toString();
+		}
+
+		@Override
+		public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
+			try {
+				Files.createDirectories(this.path);
+			}
+			catch (IOException ex) {
+				throw BackupDownload.unwritable(Path.of(file), ex);
+			}
+			return download.toFile(Path.of(file));
+		}
+
+	}
+
+}

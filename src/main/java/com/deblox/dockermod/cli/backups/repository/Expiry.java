@@ -1,0 +1,49 @@
+package com.deblox.dockermod.cli.backups.repository;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+
+/** Chooses the backups to forget among those that restic's policy does not see. */
+final class Expiry {
+
+	private static final Duration HOURS_KEPT = Duration.ofDays(1);
+
+	private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+	private Expiry() {
+	}
+
+	/**
+	 * Returns the hourly backups that are more than a day old. The day counts back from a
+	 * subject's last complete backup, so a lost project keeps its last hours. A backup
+	 * from a wrong clock does not count.
+	 */
+	static List<StoredBackup> ofHours(List<StoredBackup> backups, Instant now) {
+		Instant limit = now.plus(CLOCK_SKEW);
+		Map<String, Instant> last = backups.stream()
+			.filter((one) -> one.isComplete() && one.time().isBefore(limit))
+			.collect(Collectors.toMap(StoredBackup::file, StoredBackup::time,
+					BinaryOperator.maxBy(Comparator.<Instant>naturalOrder())));
+		return backups.stream()
+			.filter((one) -> one.isHourly()
+					&& one.time().plus(HOURS_KEPT).isBefore(last.getOrDefault(one.file(), limit)))
+			.toList();
+	}
+
+	/**
+	 * Returns the backups of replaced data, except for the last one of each subject and
+	 * host, which can have rows that the cluster lacks.
+	 */
+	static List<StoredBackup> ofReplaced(List<StoredBackup> replaced) {
+		Map<List<Object>, StoredBackup> last = replaced.stream()
+			.collect(Collectors.toMap((one) -> List.of(one.file(), one.host(), one.values(Fence.DAEMON)), (one) -> one,
+					BinaryOperator.maxBy(Comparator.comparing(StoredBackup::time))));
+		return replaced.stream().filter((one) -> !last.containsValue(one)).toList();
+	}
+
+}
