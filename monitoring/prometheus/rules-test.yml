@@ -8,6 +8,8 @@ tests:
     input_series:
       - series: 'dockermod_nodes{instance="node1", state="lost"}'
         values: '0 0 1 1 1 1 0 0'
+      - series: 'dockermod_nodes_stopped{instance="node1"}'
+        values: '0x7'
     alert_rule_test:
       - eval_time: 30s
         alertname: DockerModNodeLost

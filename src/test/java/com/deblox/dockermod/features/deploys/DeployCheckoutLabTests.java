@@ -77,7 +77,7 @@ class DeployCheckoutLabTests extends LabTests {
 		assertThat(node1.send("GET", "/cluster/problems").json().toString()).doesNotContain("shared-folder");
 
 		this.shop.write("compose.yaml", service.formatted("../data"));
-		assertThat(this.shop.deploy("--from-checkout")).contains("Its data stays there");
+		assertThat(this.shop.deploy("--from-checkout", "--accept", "shared-folder")).contains("Its data stays there");
 		await(20).untilAsserted(() -> assertThat(node2.send("GET", "/cluster/problems").json().toString())
 			.contains("shared-folder", "where staging has data"));
 		this.shop.run("projects", "remove", "shop");

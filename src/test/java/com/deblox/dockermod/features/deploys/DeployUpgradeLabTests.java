@@ -7,6 +7,7 @@ import java.util.List;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.Person;
+import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,24 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		assertThat(shop.deploy()).containsPattern("web +keep");
 		shop.run("rollback", "shop", "--to=1");
 		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/site/page", "/run/secrets/KEY")).isEqualTo("\0onea");
+		shop.clean();
+	}
+
+	@Test
+	void dangerOfAProjectOfTheReleaseStopsNoDeployAndIsAProblem(@TempDir Path checkout)
+			throws IOException, InterruptedException {
+		Path old = build(Released.latest());
+		install(old);
+		DeployLab shop = new DeployLab(checkout.resolve("shop"), node1);
+		String compose = "services:\n  web:\n    WEB\n    environment: {V: '%s', PW: '${PW}'}\n";
+		shop.write("compose.yaml", compose.formatted(1));
+		command(old, shop.words("--from-checkout", "--on", "node1"));
+		upgradeAll();
+
+		shop.write("compose.yaml", compose.formatted(2));
+		assertThat(shop.deploy("--from-checkout")).contains("--accept unset-variable");
+		await(30)
+			.untilAsserted(() -> assertThat(node2.send("GET", "/cluster/problems").text()).contains("unsafe-project"));
 		shop.clean();
 	}
 

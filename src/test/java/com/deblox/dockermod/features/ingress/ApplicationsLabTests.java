@@ -24,12 +24,13 @@ class ApplicationsLabTests extends AbstractIngressLabTests {
 		String console = "console." + this.zone;
 		UnaryOperator<String> twoPorts = (file) -> file.replace("exec httpd", "httpd -p 81 -h /etc; exec httpd")
 			.replace("port: 80", "port: 80, dockermod.domain.console: " + console
-					+ ", dockermod.port.console: 81, dockermod.sticky.console: true, dockermod.shceme: http");
+					+ ", dockermod.port.console: 81, dockermod.sticky.console: true, dockermod.scheme: http");
+		Dockermod misspelt = deploy("one", (file) -> twoPorts.apply(file).replace(".scheme:", ".shceme:"));
+		assertThat(misspelt.err()).contains("did you mean dockermod.scheme?", "--accept ignored-label")
+			.containsOnlyOnce("of the service web has no effect");
 		Dockermod first = deploy("one", twoPorts);
 		assertThat(first.status()).as(first.toString()).isZero();
-		assertThat(first.toString())
-			.contains("https://" + console, "did you mean dockermod.scheme?", "stays down after a reboot")
-			.containsOnlyOnce("of the service web has no effect");
+		assertThat(first.toString()).contains("https://" + console, "stays down after a reboot");
 		Visitor visitor = visitor();
 		for (LabNode host : List.of(node1, node2)) {
 			visitor.await(host, this.shop, "/", "page of one");
@@ -50,7 +51,7 @@ class ApplicationsLabTests extends AbstractIngressLabTests {
 		assertThat(Dockermod.run(node1, "doctor").toString()).contains("does not start with its host");
 		assertThat(visitor.failuresDuring(this.shop, List.of(node1),
 				() -> assertThat(
-						deploy("two", (file) -> twoPorts.apply(file).replace("shceme: http", "scheme: h2c")).toString())
+						deploy("two", (file) -> twoPorts.apply(file).replace("scheme: http", "scheme: h2c")).toString())
 					.contains("speaks http, and not h2c", "The deploy is rolled back")))
 			.isEmpty();
 		run("ingress", "remove", "node1", "node2");

@@ -89,9 +89,14 @@ class SuccessorsLabTests extends AbstractIngressLabTests {
 							"port: 80, dockermod.domain.admin: " + this.shop
 									+ "/admin, dockermod.middlewares.admin: staff"))
 			.out()).contains("behind staff").doesNotContain("loses");
-		String warning = this.shop + "/admin loses its protection by staff, and will be open to everybody";
-		assertThat(Dockermod.run(node1, "rollback", "site", "--dry-run").err()).contains(warning);
-		assertThat(run("rollback", "site")).contains(warning);
+		String loss = this.shop + "/admin loses its protection by staff, and will be open to everybody";
+		List<String> guarded = DeployLab.containers();
+		for (Dockermod refused : List.of(Dockermod.run(node1, "rollback", "site"), deploy("one", tied))) {
+			assertThat(refused.status()).as(refused.toString()).isOne();
+			assertThat(refused.err()).contains(loss, "--accept open-site");
+		}
+		assertThat(DeployLab.containers()).isEqualTo(guarded);
+		assertThat(run("rollback", "site", "--accept", "open-site")).contains(loss);
 	}
 
 	private String site(String path) {

@@ -55,7 +55,7 @@ record OuterPaths(DeployRequest request, Map<String, List<ContainerSummary>> exi
 					+ model.folder() + ", and other projects can get the same " + path;
 			if (isFormer || used.contains(path)) {
 				findings.report(FindingKind.SHARED_FOLDER,
-						fault + ": move its data to a folder of its own, and mount that.");
+						fault + ". Its data stays there: move it to a folder of its own, and mount that.");
 			}
 			else if (pathsOf(model).anyMatch(path::equals)) {
 				throw BadRequests.badRequest(fault + ": " + REMEDY);
