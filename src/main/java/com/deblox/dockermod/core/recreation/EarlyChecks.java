@@ -116,6 +116,22 @@ public record EarlyChecks(ContainerDetails container) {
 				: Optional.empty();
 	}
 
+	/**
+	 * Whether a container that waits for this one has started before the usual timing
+	 * would have let it.
+	 */
+	public boolean haveHurried(ContainerDetails waiting) {
+		return findEarlyPass().filter((early) -> sinceStart(waiting.startedAt()) < usualCheckAfter(early)).isPresent();
+	}
+
+	/**
+	 * Whether the checks themselves can have failed the container, by their cost or by a
+	 * side effect.
+	 */
+	public boolean mayHaveFailed() {
+		return areOn() && this.container.hasProcess() && isUnhealthy();
+	}
+
 	/** Finds the time of the quickest check that has passed. */
 	Optional<Long> findCost() {
 		return results().stream().filter(Result::passed).map((one) -> one.end() - one.start()).min(Long::compare);
@@ -167,15 +183,15 @@ public record EarlyChecks(ContainerDetails container) {
 		return this.container.state()
 			.at("/Health/Log")
 			.valueStream()
-			.map((one) -> new Result(sinceStart(one.path("Start")), sinceStart(one.path("End")),
+			.map((one) -> new Result(sinceStart(one.path("Start").asString()), sinceStart(one.path("End").asString()),
 					one.path("ExitCode").asInt(1) == 0))
 			.filter((one) -> one.start() >= 0)
 			.toList();
 	}
 
-	private long sinceStart(JsonNode time) {
-		return TimeUnit.NANOSECONDS.convert(Duration.between(OffsetDateTime.parse(this.container.startedAt()),
-				OffsetDateTime.parse(time.asString())));
+	private long sinceStart(String time) {
+		return TimeUnit.NANOSECONDS
+			.convert(Duration.between(OffsetDateTime.parse(this.container.startedAt()), OffsetDateTime.parse(time)));
 	}
 
 	/** One run of the health check. */

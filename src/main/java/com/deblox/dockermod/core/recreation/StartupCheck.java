@@ -120,7 +120,8 @@ public final class StartupCheck {
 		}
 		if (failure != null) {
 			boolean showsLog = !failsCheck(failure.container()) && !failure.lastLines().isEmpty();
-			String early = new EarlyChecks(failure.container()).areOn() ? ". " + EarlyChecks.advice(List.of("it")) : "";
+			String early = new EarlyChecks(failure.container()).mayHaveFailed()
+					? ". " + EarlyChecks.advice(List.of("it")) : "";
 			throw new DaemonError(CONFLICT, failure.reason() + early,
 					showsLog ? MatchedPhrases.LAST_LINES + failure.lastLines() : "");
 		}

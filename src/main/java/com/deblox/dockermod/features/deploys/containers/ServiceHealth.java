@@ -249,7 +249,7 @@ public final class ServiceHealth {
 		return container.status().equals("exited") && container.exitCode(1) == 0;
 	}
 
-	/** Describes a failure: the reason on the first line, and then the end of the log. */
+	/** Describes a failure: the reason, the end of the log, and then any advice. */
 	private String describe(StartupCheck.Failure failure) {
 		ContainerDetails container = failure.container();
 		String failed = "The container " + TemporaryName.withoutComposePrefix(container.name()) + " has failed";
@@ -270,18 +270,19 @@ public final class ServiceHealth {
 		// a rollback removes the container, and the cause can stand before a long stack
 		// trace
 		String log = failure.lastLines().isEmpty() ? "" : new StartupCheck(this.client).lastLines(container, LOG_LINES);
-		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container) + nameEarlyChecks(container)
+		return failed + ": " + cut(reason.replaceAll("\\s+", " "))
 				+ (log.isEmpty() ? "" : ". Its last lines:\n" + RunOutput.endOf(
 						this.concealer.apply(log).lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")),
-						LONGEST_LOG));
+						LONGEST_LOG))
+				+ advice(container) + nameEarlyChecks(container);
 	}
 
 	private String advice(ContainerDetails container) {
 		if (this.ranBefore.contains(container.id())) {
 			return "";
 		}
-		return isRestarted(container) ? ". If it needs another service first, name that in depends_on"
-				: mayBeStarting(container) ? ". If it only starts slowly, give its health check a start_period" : "";
+		return isRestarted(container) ? "\nIf it needs another service first, name that in depends_on"
+				: mayBeStarting(container) ? "\nIf it only starts slowly, give its health check a start_period" : "";
 	}
 
 	/**
@@ -294,7 +295,7 @@ public final class ServiceHealth {
 			.map(Dependency::service)
 			.toList();
 		Set<String> services = new TreeSet<>();
-		if (new EarlyChecks(failed).areOn()) {
+		if (new EarlyChecks(failed).mayHaveFailed()) {
 			services.add(failed.label(Labels.SERVICE));
 		}
 		try {
@@ -302,15 +303,15 @@ public final class ServiceHealth {
 				this.all.get()
 					.stream()
 					.filter(EarlyChecks::wereAddedTo)
-					.map((row) -> row.label(Labels.SERVICE))
-					.filter(awaited::contains)
-					.forEach(services::add);
+					.filter((row) -> awaited.contains(row.label(Labels.SERVICE)) && !this.ranBefore.contains(row.id()))
+					.filter((row) -> new EarlyChecks(this.client.inspect(row.id())).haveHurried(failed))
+					.forEach((row) -> services.add(row.label(Labels.SERVICE)));
 			}
 		}
-		catch (EngineException ex) {
+		catch (DaemonError | EngineException ex) {
 			// the list only explains the error
 		}
-		return services.isEmpty() ? "" : ". " + EarlyChecks.advice(services);
+		return services.isEmpty() ? "" : "\n" + EarlyChecks.advice(services);
 	}
 
 	private static String cut(String text) {

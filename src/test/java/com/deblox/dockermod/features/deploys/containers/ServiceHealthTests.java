@@ -16,6 +16,8 @@ import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +33,8 @@ class ServiceHealthTests {
 			{"Id": "a1", "Names": ["/shop-web-1"], "State": "running", "Status": "Exited (3) 1 second ago"}"""));
 
 	private static final ContainerSummary EARLY = new ContainerSummary(JsonMapper.shared()
-		.valueToTree(Map.of("Labels", Map.of(Labels.SERVICE, "db", Labels.EARLY_CHECKS, "{\"StartInterval\":1}"))));
+		.valueToTree(Map.of("Id", "d1", "Labels",
+				Map.of(Labels.SERVICE, "db", Labels.EARLY_CHECKS, "{\"StartInterval\":1}"))));
 
 	private static final String HEALTHY = "'Running': true, 'Health': {'Status': 'healthy'}";
 
@@ -54,20 +57,28 @@ class ServiceHealthTests {
 		assertThat(await(0, EXITED)).isEqualTo("The container shop-web-1 has failed: it ended with exit code 3" + LOG);
 	}
 
-	@Test
-	void awaitWhenContainerFailsAfterEarlyChecksNamesThemAndTheirSetting() {
-		this.engine
-			.answers((request) -> this.engine.answer(200,
-					request.path().segments().contains("logs") ? ""
-							: JsonMapper.shared()
-								.writeValueAsString(Map.of("Id", "a1", "Name", "/shop-web-1", "State",
-										Map.of("Status", "exited", "ExitCode", 3), "Config",
-										Map.of("Healthcheck", Map.of("StartInterval", 1), "Labels",
-												Map.of(Labels.SERVICE, "web", Labels.DEPENDS_ON,
-														"db:service_healthy:false", Labels.EARLY_CHECKS,
-														EARLY.label(Labels.EARLY_CHECKS)))))));
-		assertThat(failure()).contains("exit code 3", "checked db and web earlier", "early checks off",
-				"start_interval");
+	@ParameterizedTest
+	@CsvSource({ "exited, 00:02, db earlier", "exited, 05:00,", "running, 05:00, web earlier",
+			"running, 00:02, db and web earlier" })
+	void awaitNamesEarlyChecksLastAndOnlyIfTheyCanBeTheCause(String status, String started, @Nullable String named) {
+		Map<String, Object> config = Map.of("Healthcheck", Map.of("StartInterval", 1, "StartPeriod", 30_000_000_000L),
+				"Labels", Map.of(Labels.SERVICE, "web", Labels.DEPENDS_ON, "db:service_healthy:false",
+						Labels.EARLY_CHECKS, "{\"StartInterval\":1,\"UsualInterval\":30000000000}"));
+		Map<String, Object> web = Map.of("Status", status, "Running", status.equals("running"), "ExitCode", 3,
+				"StartedAt", "2026-01-01T00:" + started + "Z", "Health", Map.of("Status", "unhealthy"));
+		Map<String, Object> db = Map.of("StartedAt", "2026-01-01T00:00:00Z", "Health", Map.of("Log",
+				List.of(Map.of("Start", "2026-01-01T00:00:01Z", "End", "2026-01-01T00:00:01Z", "ExitCode", 0))));
+		this.engine.answers((request) -> this.engine.answer(200,
+				request.path().segments().contains("logs") ? "2026-01-01T00:00:00.000000000Z no database\n"
+						: JsonMapper.shared()
+							.writeValueAsString(Map.of("Id", "a1", "Name", "/shop-web-1", "Config", config, "State",
+									request.path().segments().contains("d1") ? db : web))));
+		if (named == null) {
+			assertThat(failure()).isEqualTo("The container shop-web-1 has failed: it ended with exit code 3" + LOG);
+		}
+		else {
+			assertThat(failure()).contains(LOG + "\nDocker has checked " + named).endsWith("start_interval");
+		}
 	}
 
 	@Test
@@ -105,9 +116,8 @@ class ServiceHealthTests {
 
 	@Test
 	void awaitWhenContainerRestartsFailsOnlyIfItGoesOn() {
-		assertThat(await(1, RESTARTING)).endsWith(
-				"exit code 3, and Docker keeps restarting it. If it needs another service first, name that in depends_on"
-						+ LOG);
+		assertThat(await(1, RESTARTING)).endsWith("exit code 3, and Docker keeps restarting it" + LOG
+				+ "\nIf it needs another service first, name that in depends_on");
 		this.restarts = Duration.ofHours(1);
 		assertThat(await(1, RESTARTING, RESTARTING, HEALTHY)).isNull();
 	}
