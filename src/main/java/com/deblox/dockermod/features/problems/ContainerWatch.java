@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.problems.Problem.Kind;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,8 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 
 	private final ShardedMap<Problem> shared;
 
+	private final SecretStore secrets;
+
 	private final Clock clock;
 
 	/** The time of the next check of a container, in seconds since 1970. */
@@ -69,11 +72,12 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 	private final AtomicBoolean isShared = new AtomicBoolean(true);
 
 	ContainerWatch(NodeName self, EngineClient daemon, ShardedMap<ContainerEntry> containers,
-			ShardedMap<Problem> shared, Clock clock) {
+			ShardedMap<Problem> shared, SecretStore secrets, Clock clock) {
 		this.self = self;
 		this.daemon = daemon;
 		this.containers = containers;
 		this.shared = shared;
+		this.secrets = secrets;
 		this.clock = clock;
 		// the other nodes kept them while this node restarted
 		shared.values().stream().filter(this::isOwn).forEach((problem) -> {
@@ -148,7 +152,8 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 	}
 
 	@Override
-	public void report(Problem.Kind kind, List<Problem> problems) {
+	public void report(Problem.Kind kind, List<Problem> found) {
+		List<Problem> problems = found.stream().map((problem) -> problem.concealed(this.secrets)).toList();
 		if (!problems.equals(Objects.requireNonNullElse(this.reported.put(kind, problems), List.of()))) {
 			shareAgain();
 		}
@@ -217,7 +222,8 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 		if (inspected == null) {
 			return null;
 		}
-		ProblemClassifier symptoms = new ProblemClassifier(container, inspected, exitsOf(id), before, now());
+		ProblemClassifier symptoms = new ProblemClassifier(container, inspected, exitsOf(id), before, now(),
+				this.secrets.concealer(inspected));
 		Problem problem = symptoms.problem();
 		if (problem != null && mayChangeSilently(problem, inspected)) {
 			// no event tells that an exit is old, or that a health check has a new output

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -17,6 +18,7 @@ import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts how often the daemon has restarted the container
  * @param reason the cause, or empty if it is not known
  * @param output the output of a failed health check or update, or empty. It can hold
- * secrets
+ * secrets that the cluster does not store
  */
 public record Problem(Kind kind, NodeName node, String containerId, String name, @Nullable String owner, long since,
 		int restarts, String reason, String output) {
@@ -134,6 +136,14 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
 		};
+	}
+
+	/** Hides the stored secrets in the texts that can quote a container or a daemon. */
+	Problem concealed(SecretStore secrets) {
+		UnaryOperator<String> concealer = secrets.concealer(ProjectName.ownerOfLabel(this.owner));
+		boolean mayQuote = this.kind == Kind.STALE_PROXY || mayQuoteDaemon();
+		return new Problem(this.kind, this.node, this.containerId, this.name, this.owner, this.since, this.restarts,
+				mayQuote ? concealer.apply(this.reason) : this.reason, concealer.apply(this.output));
 	}
 
 	boolean isOfContainer() {

@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.Provenance;
@@ -20,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param exits its last exits
  * @param before its problem until now, or {@code null}
  * @param now the time, in seconds since 1970
+ * @param concealer hides the secrets in what the container or its daemon has written
  */
 record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, ExitHistory exits,
-		@Nullable Problem before, long now) {
+		@Nullable Problem before, long now, UnaryOperator<String> concealer) {
 
 	/**
 	 * An exit counts for this many seconds, so a restart loop stays reported between two
@@ -54,7 +56,7 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 		}
 		String error = this.inspected.error();
 		if (is("created", "exited", "dead") && !error.isEmpty()) {
-			return problem(is("dead") ? Kind.FAILED : Kind.START_FAILED, error, "");
+			return problem(is("dead") ? Kind.FAILED : Kind.START_FAILED, this.concealer.apply(error), "");
 		}
 		return problemAfterStart();
 	}
@@ -69,7 +71,8 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 			return problem(Kind.RESTART_LOOP, lastExit(), "");
 		}
 		if (is("running") && this.inspected.health().equals("unhealthy")) {
-			return problem(Kind.UNHEALTHY, "its health check fails", this.inspected.healthOutput());
+			return problem(Kind.UNHEALTHY, "its health check fails",
+					this.concealer.apply(this.inspected.healthOutput()));
 		}
 		return ((isRestarted || (hasEnded && is("exited", "dead"))) && isFailure())
 				? problem(Kind.FAILED, lastExit(), "") : null;

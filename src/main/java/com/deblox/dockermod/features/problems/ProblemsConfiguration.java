@@ -30,8 +30,10 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
@@ -60,12 +62,15 @@ class ProblemsConfiguration {
 
 	@Bean
 	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, List<ProblemSource> sources,
-			Clock clock) {
+			SecretStore secrets, Clock clock) {
 		return new Problems(nodes, reported, index, new ProblemSource() {
 
 			@Override
 			public List<Problem> problems() {
-				return sources.stream().flatMap((source) -> source.problems().stream()).toList();
+				return sources.stream()
+					.flatMap((source) -> source.problems().stream())
+					.map((problem) -> problem.concealed(secrets))
+					.toList();
 			}
 
 			@Override
@@ -98,8 +103,9 @@ class ProblemsConfiguration {
 
 	@Bean
 	ContainerWatch containerWatch(NodeName self, DockerEngine daemon, ShardedMap<ContainerEntry> containers,
-			ShardedMap<Problem> reported, DaemonSubscription events, IdentityGuard identity, Clock clock) {
-		ContainerWatch watch = new ContainerWatch(self, clientOf(daemon), containers, reported, clock);
+			ShardedMap<Problem> reported, DaemonSubscription events, IdentityGuard identity, SecretStore secrets,
+			Clock clock) {
+		ContainerWatch watch = new ContainerWatch(self, clientOf(daemon), containers, reported, secrets, clock);
 		events.addListener(watch);
 		identity.onServingAgain(watch::shareAgain);
 		reported.onEdited((key) -> watch.shareAgain());

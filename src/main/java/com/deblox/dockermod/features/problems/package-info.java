@@ -9,7 +9,8 @@
  */
 @ApplicationModule(id = "problems",
 		allowedDependencies = { "index", "membership", "replication", "rest", "security", "web", "client", "docker",
-				"engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds", "tokens" })
+				"engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds", "tokens",
+				"secrets" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -108,15 +109,30 @@ public final class SecretStore {
 	 * such as their log.
 	 */
 	public UnaryOperator<String> concealer(String owner, String project) {
-		return (text) -> versions()
-			.filter((secret) -> secret.name().owner().equals(owner)
-					&& List.of("", project).contains(secret.name().project()))
-			.flatMap((secret) -> Stream.ofNullable(secret.text()))
-			.flatMap(String::lines)
-			.map(String::strip)
-			.filter((line) -> line.length() >= SHORTEST_CONCEALED && text.contains(line))
-			.sorted(Comparator.comparingInt(String::length).reversed())
-			.reduce(text, (rest, line) -> rest.replace(line, "***"));
+		return concealer((secret) -> secret.name().owner().equals(owner)
+				&& List.of("", project).contains(secret.name().project()));
+	}
+
+	/** As for a project. A label can give a container to another owner than that. */
+	public UnaryOperator<String> concealer(ContainerDetails container) {
+		List<String> ids = of(container).map(Secret::id).toList();
+		return concealer((secret) -> ids.contains(secret.id()) || secret.name().owner().equals(container.owner()));
+	}
+
+	/** As for a project, but for all projects of an owner. */
+	public UnaryOperator<String> concealer(String owner) {
+		return concealer((secret) -> secret.name().owner().equals(owner));
+	}
+
+	private UnaryOperator<String> concealer(Predicate<Secret> isUsed) {
+		return (text) -> text.isEmpty() ? text
+				: versions().filter(isUsed)
+					.flatMap((secret) -> Stream.ofNullable(secret.text()))
+					.flatMap(String::lines)
+					.map(String::strip)
+					.filter((line) -> line.length() >= SHORTEST_CONCEALED && text.contains(line))
+					.sorted(Comparator.comparingInt(String::length).reversed())
+					.reduce(text, (rest, line) -> rest.replace(line, "***"));
 	}
 
 	/** Gives a secret a value. The value that it has already is no new version. */

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.problems;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -27,11 +29,15 @@ import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.features.problems.Problem.Kind;
+import com.deblox.dockermod.features.secrets.SecretFixtures;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -55,6 +61,8 @@ class ContainerWatchTests {
 	private final ShardedMap<ContainerEntry> containers = IndexFixtures.containers("node1");
 
 	private final ShardedMap<Problem> shared = ShardFixtures.alone("node1", Problem::node);
+
+	private final SecretStore secrets = SecretFixtures.with("ann", "shop", "s3cret-word");
 
 	private ContainerWatch watch = newWatch();
 
@@ -200,9 +208,44 @@ class ContainerWatchTests {
 		}
 	}
 
+	@Test
+	void problemOfAContainerConcealsSecretsBeforeItIsShortened() {
+		String output = "x".repeat(495) + "s3cret-word" + "y".repeat(900);
+		ObjectNode owned = JsonMapper.shared().createObjectNode();
+		Provenance.writeOwner("ann", owned);
+		String json = owned.toString().replaceFirst("}$", ", \"State\": {%s}}");
+		this.daemon.answers(200, json.formatted("\"Status\": \"created\", \"Error\": \"" + output + "\""));
+		this.containers.put("c1", entry("c1", "created", 0, "ann"));
+		assertThat(after(2)).singleElement()
+			.extracting(Problem::reason)
+			.asString()
+			.contains("x***")
+			.doesNotContain("s3c");
+		this.daemon.answers(200,
+				json.formatted(
+						"\"Status\": \"running\", \"Health\": {\"Status\": \"unhealthy\", \"Log\": [{\"Output\": \""
+								+ output + "\"}]}"));
+		this.containers.put("c1", entry("c1", "running", 0, "ann"));
+		assertThat(after(2)).singleElement()
+			.extracting(Problem::output)
+			.asString()
+			.contains("x***")
+			.doesNotContain("s3c");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "ann, ***", "bob, s3cret-word" })
+	void problemOfAnotherFeatureConcealsOnlyTheSecretsOfItsOwner(String owner, String shown) {
+		assertThat(
+				Problem.of(Problem.Kind.JOB_FAILED, SELF, "shop", owner, Instant.EPOCH, "failed", "db://s3cret-word@db")
+					.concealed(this.secrets)
+					.output())
+			.isEqualTo("db://" + shown + "@db");
+	}
+
 	private ContainerWatch newWatch() {
 		return new ContainerWatch(SELF, ProblemsConfiguration.clientOf(this.daemon), this.containers, this.shared,
-				this.clock);
+				this.secrets, this.clock);
 	}
 
 	private void post(int status, String answer, String... path) {
