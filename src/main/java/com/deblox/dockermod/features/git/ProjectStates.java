@@ -5,7 +5,6 @@ import java.util.Optional;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ProjectName;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
@@ -15,6 +14,7 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.failover.Failovers;
+import com.deblox.dockermod.features.failover.SplitSides;
 import com.deblox.dockermod.features.problems.ContainerFailures;
 
 /** Tells where a followed project is at home, and whether it runs. */
@@ -72,10 +72,7 @@ record ProjectStates(ProjectDirectory directory, RecordsHome records, ProjectCat
 	 * Whether most nodes may have failed the project over, and go on without this host.
 	 */
 	boolean mayRunElsewhere(ProjectId project) {
-		Nodes nodes = this.records.nodes();
-		return nodes.up().size() * 2 < nodes.all().size() && this.catalog.indexed(project)
-			.stream()
-			.anyMatch((one) -> this.failovers.find(one.node(), one.id()) != null);
+		return new SplitSides(this.records.nodes(), this.failovers).mayRunElsewhere(this.catalog.indexed(project));
 	}
 
 	boolean hasContainers(ProjectId project) {

@@ -22,6 +22,8 @@ import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
+import com.deblox.dockermod.features.failover.SplitSides;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,9 @@ final class Scheduler implements AutoCloseable {
 	/** In this time, a restarted node is back, and a host has started its containers. */
 	static final Duration SETTLING = Duration.ofMinutes(1);
 
+	/** The two sides of a split notice it within this time of each other. */
+	private static final Duration NOTICING = Duration.ofSeconds(10);
+
 	private static final Logger logger = LoggerFactory.getLogger(Scheduler.class);
 
 	private final Jobs jobs;
@@ -43,19 +48,25 @@ final class Scheduler implements AutoCloseable {
 
 	private final Holds holds;
 
+	private final SplitSides sides;
+
 	private final Executor threads;
 
 	private final StartTurns turns = new StartTurns();
 
 	private final Map<Job.Key, Job.Delay> delays = new ConcurrentHashMap<>();
 
+	/** When each due job was last left to the other side of a split. */
+	private final Map<Job.Key, Instant> yielded = new ConcurrentHashMap<>();
+
 	private final BackgroundTask task = BackgroundTask.of("schedules", this::startDue).every(INTERVAL);
 
-	Scheduler(Jobs jobs, RecordsHome homes, OneOffs oneOffs, Holds holds, Executor threads) {
+	Scheduler(Jobs jobs, RecordsHome homes, OneOffs oneOffs, Holds holds, SplitSides sides, Executor threads) {
 		this.jobs = jobs;
 		this.homes = homes;
 		this.oneOffs = oneOffs;
 		this.holds = holds;
+		this.sides = sides;
 		this.threads = threads;
 	}
 
@@ -66,7 +77,9 @@ final class Scheduler implements AutoCloseable {
 
 	void startDue() {
 		List<Job> due = this.jobs.all().filter(orSkip((job) -> job.isDue(this.jobs.clock().instant()))).toList();
-		this.delays.keySet().retainAll(due.stream().map(Job::key).toList());
+		List<Job.Key> keys = due.stream().map(Job::key).toList();
+		this.delays.keySet().retainAll(keys);
+		this.yielded.keySet().retainAll(keys);
 		due.stream()
 			.filter(orSkip((job) -> !decide(job).isEmpty()))
 			.sorted(Comparator.comparing((job) -> job.next().orElseThrow()))
@@ -104,7 +117,7 @@ final class Scheduler implements AutoCloseable {
 		}
 		Instant now = this.jobs.clock().instant();
 		Job.Delay before = this.delays.getOrDefault(job.key(), Job.Delay.NONE);
-		String obstacle = this.jobs.findObstacle(job);
+		String obstacle = findObstacle(job);
 		if (obstacle != null) {
 			note(job, (delay) -> delay.because("it waited in vain for " + obstacle, now));
 		}
@@ -117,9 +130,30 @@ final class Scheduler implements AutoCloseable {
 				before, this.jobs.findRunning(job), this.jobs.findUpSince(job.project())));
 	}
 
+	/** A former home starts the due runs until it notices that it is cut off. */
+	private @Nullable String findObstacle(Job job) {
+		Node former = job.schedule().failsOver() ? null
+				: this.sides.findFormerHost(this.jobs.catalog().indexed(job.project())).orElse(null);
+		return (former != null && job.next().filter(former.since().plus(NOTICING)::isAfter).isPresent())
+				? former.name() + ", which may have started this run" : this.jobs.findObstacle(job);
+	}
+
+	/**
+	 * Whether the other side of a split may run a job whose own label does not allow
+	 * that. After the split, the records of those runs need time to arrive.
+	 */
+	private boolean yields(Job job) {
+		Instant now = this.jobs.clock().instant();
+		if (!job.schedule().failsOver() && this.sides.mustYield(this.jobs.catalog().indexed(job.project()))) {
+			this.yielded.put(job.key(), now);
+		}
+		Instant last = this.yielded.get(job.key());
+		return last != null && Duration.between(last, now).abs().compareTo(SETTLING) < 0;
+	}
+
 	private boolean isReady(Job job) {
 		Node self = this.jobs.nodes().find(this.jobs.nodes().self());
-		if (self == null || !self.isTracked() || self.leaving() || !isOwn(job, self)) {
+		if (self == null || !self.isTracked() || self.leaving() || !isOwn(job, self) || yields(job)) {
 			return false;
 		}
 		boolean isHeld = this.holds.isChanging(job.project().owner(), job.project().name());

@@ -9,8 +9,8 @@
  */
 @ApplicationModule(id = "schedules",
 		allowedDependencies = { "client", "compose", "deploys", "deploys :: extensions", "deploys :: runs", "engine",
-				"formats", "holds", "index", "labels", "membership", "problems", "projectfiles", "projects", "tasks",
-				"web" })
+				"failover", "formats", "holds", "index", "labels", "membership", "problems", "projectfiles", "projects",
+				"tasks", "web" })
 @NullMarked
 package com.deblox.dockermod.features.schedules;
 

@@ -9,10 +9,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
@@ -254,6 +256,23 @@ class ScheduleLabTests extends LabTests {
 					&& run.path("reason").asString().contains("shop_data is on node3")));
 		assertThat(Stream.of("node1", "node2").map((host) -> MoveLab.onDaemon(host, "volume ls -q")))
 			.noneMatch((names) -> names.contains("shop_data"));
+	}
+
+	@Test
+	@Tag("release-outages")
+	void jobOfAProjectThatFailsOverRunsOnlyOnTheLargerSideOfASplit() throws IOException {
+		write("""
+				    restart: always
+				    labels: {dockermod.failover: on-node-failure-or-split}
+				  bill: {image: busybox, command: 'true', labels: {dockermod.schedule: '* * * * *'}}
+				""");
+		shop().deploy("--from-checkout", "--on", "node3");
+		breaks("cut", "node3");
+		Instant due = Instant.parse(awaitRun("bill", "succeeded", "node[12]").path("started").asString())
+			.truncatedTo(ChronoUnit.MINUTES);
+		assertThat(MoveLab.onDaemon("node3", "events --since " + due.getEpochSecond() + " --until "
+				+ (due.getEpochSecond() + 15) + " -f event=create -f label=" + Labels.SERVICE + "=bill"))
+			.isBlank();
 	}
 
 }

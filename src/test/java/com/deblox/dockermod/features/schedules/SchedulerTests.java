@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.projects.Dependency;
@@ -24,6 +25,9 @@ import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.oneoffs.OneOffs;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecord;
 import com.deblox.dockermod.features.deploys.oneoffs.RunRecords;
+import com.deblox.dockermod.features.failover.FailoverStatus;
+import com.deblox.dockermod.features.failover.Failovers;
+import com.deblox.dockermod.features.failover.SplitSides;
 import com.deblox.dockermod.features.problems.ContainerFailures;
 import com.deblox.dockermod.features.problems.Problem;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +65,10 @@ class SchedulerTests {
 	private final Holds holds = mock();
 
 	private final ContainerFailures failures = mock();
+
+	private final Failovers failovers = mock();
+
+	private final Nodes side = mock();
 
 	private final Clock clock = mock();
 
@@ -121,7 +129,7 @@ class SchedulerTests {
 	private Scheduler on(String node) {
 		return new Scheduler(jobsOn(node),
 				new RecordsHome(this.scene.directory, this.scene, this.scene.index, mock(), this.scene.nodes),
-				this.oneOffs, this.holds, Runnable::run);
+				this.oneOffs, this.holds, new SplitSides(this.side, this.failovers), Runnable::run);
 	}
 
 	private List<String> tick(Scheduler scheduler, String... times) {
@@ -171,6 +179,59 @@ class SchedulerTests {
 		this.scene.giveUp("home");
 		assertThat(tick(on("b"), "1T03:01")).isEmpty();
 		assertThat(tick(on("a"), "1T03:01")).containsExactly("succeeded");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 2, , false, false", "1, 2, , true, true", "1, 1, , false, true", "2, 2, , false, true",
+			"2, 1, 1T02:00, false, true", "1, 1, 1T02:00, false, false", "2, 2, 1T02:00, false, false",
+			"1, 2, 1T02:00, false, false", "1, 1, 1T02:00, true, true", "1, 1, 1T01:00, false, true" })
+	void startDueInASplitRunsOnOneSideUnlessTheJobAllowsBoth(int up, int lost, @Nullable String failedOver,
+			boolean hasLabel, boolean runs) {
+		schedule(hasLabel);
+		split(up, lost, "1T01:59", failedOver);
+		assertThat(tick(on("home"), "1T03:00")).hasSize(runs ? 1 : 0);
+	}
+
+	@Test
+	void startDueInASplitRunsAProjectThatCannotFailOver() {
+		split(1, 2, "1T01:59", null);
+		given(this.failovers.find(any(), any())).willReturn(null);
+		assertThat(tick(on("home"), "1T03:00")).containsExactly("succeeded");
+	}
+
+	@Test
+	void startDueAfterASplitWaitsForTheRunsOfTheOtherSide() {
+		Scheduler home = on("home");
+		split(1, 2, "1T01:59", null);
+		assertThat(tick(home, "1T03:00")).isEmpty();
+		split(3, 0, "1T01:59", null);
+		assertThat(tick(home, "1T03:00")).isEmpty();
+		assertThat(tick(home, "1T03:01")).containsExactly("succeeded");
+	}
+
+	@Test
+	void startDueAfterAFailoverRepeatsNoRunThatTheFormerHomeMayHaveStarted() {
+		split(2, 1, "1T03:00", "1T03:01");
+		assertThat(tick(on("home"), "1T03:02", "1T03:30", "1T04:01", "2T03:00")).containsExactly("missed", "succeeded");
+	}
+
+	/** The replica has a policy, and may have failed over from the first lost node. */
+	private void split(int up, int lost, String since, @Nullable String failedOver) {
+		List<Node> all = new ArrayList<>();
+		for (int i = 0; i < lost + up; i++) {
+			Node node = mock();
+			given(node.name()).willReturn(new NodeName("n" + i));
+			given(node.isLost()).willReturn(i < lost);
+			given(node.since()).willReturn(time(since));
+			all.add(node);
+		}
+		List<NodeName> names = all.stream().skip(lost).map(Node::name).toList();
+		given(this.side.all()).willReturn(all);
+		given(this.side.up()).willReturn(names);
+		FailoverStatus status = mock();
+		given(status.relocations()).willReturn((failedOver != null)
+				? List.of(new Relocation("n0", "home", time(failedOver).toEpochMilli(), "", false)) : List.of());
+		given(this.failovers.find(any(), any())).willReturn(status);
 	}
 
 	@Test
