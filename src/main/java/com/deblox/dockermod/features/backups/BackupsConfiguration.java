@@ -6,6 +6,7 @@ import java.time.Duration;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
+import com.deblox.dockermod.features.backups.databases.OpenDatabaseCheck;
 import com.deblox.dockermod.features.backups.databases.ServerMounts;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
@@ -36,6 +37,7 @@ import com.deblox.dockermod.features.backups.save.LostData;
 import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -48,7 +50,8 @@ import org.springframework.context.annotation.Import;
 		BackupSequence.class, ExpectedData.class, LostData.class, SavedProjectReader.class, RestoreForwarder.class,
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
-		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, NightlyStopCheck.class, StaleProxies.class })
+		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, NightlyStopCheck.class,
+		StaleProxies.class })
 class BackupsConfiguration {
 
 	@Bean

@@ -12,6 +12,7 @@ import com.deblox.dockermod.features.ingress.certificates.DnsOrders;
 import com.deblox.dockermod.features.ingress.certificates.LegoHelper;
 import com.deblox.dockermod.features.ingress.certificates.Renewals;
 import com.deblox.dockermod.features.ingress.checks.DeploySites;
+import com.deblox.dockermod.features.ingress.checks.OpenSiteCheck;
 import com.deblox.dockermod.features.ingress.checks.SitePlans;
 import com.deblox.dockermod.features.ingress.checks.SiteRisks;
 import com.deblox.dockermod.features.ingress.checks.SiteTraffic;
@@ -28,6 +29,7 @@ import com.deblox.dockermod.features.ingress.settings.IngressProperties;
 import com.deblox.dockermod.features.ingress.store.IngressEntry;
 import com.deblox.dockermod.features.ingress.store.IngressStore;
 import com.deblox.dockermod.features.ingress.store.Sites;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -38,7 +40,8 @@ import org.springframework.context.annotation.Import;
 @Import({ Sites.class, SitePlans.class, LocalReplicas.class, RoutePorts.class, NamespaceRules.class,
 		ProxyContainer.class, ProxySupply.class, IngressHost.class, AcmeIssuer.class, Renewals.class, ImagePulls.class,
 		LegoHelper.class, DnsOrders.class, IngressTasks.Parts.class, LabelWarnings.class, DeploySites.class,
-		SiteRisks.class, SiteCheck.class, IngressFilter.class, AccessLog.class, LogCollector.class })
+		SiteRisks.class, OpenSiteCheck.class, SiteCheck.class, IngressFilter.class, AccessLog.class,
+		LogCollector.class })
 class IngressConfiguration {
 
 	@Bean

@@ -80,7 +80,7 @@ class DumpLabTests extends LabTests {
 					  db:
 					    image: postgres:17-alpine
 					    environment: {POSTGRES_PASSWORD: '${WORD:?}', POSTGRES_DB: bank}
-					    ports: ['15432:5432']
+					    ports: ['0.0.0.0:15432:5432']
 					    volumes: ['data:/var/lib/postgresql/data', 'exports:/exports']
 					    healthcheck: {test: pg_isready -h 127.0.0.1, interval: 500ms, start_period: 60s}
 					    labels:

@@ -80,14 +80,14 @@ public final class ServerMounts implements DatabaseMounts {
 			.orElse(folder));
 	}
 
-	private static List<String> wordsOf(JsonNode config) {
+	static List<String> wordsOf(JsonNode config) {
 		return Stream.of("Entrypoint", "Cmd")
 			.flatMap((field) -> DockerFormat.texts(config.path(field)).stream())
 			.flatMap((text) -> Stream.of(text.split("[\\s;&'\"]+", -1)))
 			.toList();
 	}
 
-	private static Optional<Database> readLabel(ContainerDetails container) {
+	static Optional<Database> readLabel(ContainerDetails container) {
 		try {
 			return Optional.of(container.label(Labels.BACKUP).strip())
 				.filter((label) -> !label.isEmpty())
