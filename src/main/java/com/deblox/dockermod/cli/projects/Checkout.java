@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -24,6 +25,14 @@ record Checkout(CliEnvironment environment, Path folder) {
 		return git("rev-parse", "--short=12", "HEAD")
 			.map((commit) -> commit + git("status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty")
 				.orElse("-unchecked"));
+	}
+
+	/** Lists the files that git tracks in the folder, by their paths there. */
+	List<String> listTracked() {
+		return git("ls-files", "-z").stream()
+			.flatMap((names) -> Stream.of(names.split("\0", -1)))
+			.filter((name) -> !name.isEmpty())
+			.toList();
 	}
 
 	private Optional<String> git(String... words) {

@@ -307,6 +307,8 @@ final class DeployFiles {
 		this.dataFolders.stream()
 			.filter(this::hasFiles)
 			.forEach((folder) -> options.withArrayProperty("data").add(this.project.nameOf(folder)));
+		new TrackedFiles(this.project, this::isLeftOut).describe(this.dataFolders)
+			.forEach((name, digest) -> options.withObjectProperty("tracked").put(name, digest));
 		ModelDigest.settings(this.project.model())
 			.forEach((name, setting) -> options.withObjectProperty("model")
 				.put(name, ModelDigest.of(setting, this.project.directory().toString())));
@@ -333,6 +335,12 @@ final class DeployFiles {
 				throw new CommandException(ExitStatus.FAILED, LocalTree.unreadable(file, ex), ex);
 			}
 		}
+	}
+
+	private boolean isLeftOut(Path file) {
+		return !PLACEHOLDER.matcher("/" + file.getFileName()).matches()
+				&& !this.texts.containsKey(this.project.nameOf(file))
+				&& this.trees.stream().noneMatch(file::startsWith);
 	}
 
 	private boolean hasFiles(Path folder) {

@@ -91,6 +91,19 @@ public final class HostFolders {
 		 * @return the text, or {@code null} if there is no such file
 		 */
 		public @Nullable String read(String name, int most) {
+			byte[] text = readBytes(name, most);
+			try {
+				return (text != null) ? StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString()
+						: null;
+			}
+			catch (CharacterCodingException ex) {
+				throw new EngineException(ErrorCode.CONFLICT, null,
+						name + " is no text in UTF-8: save it as UTF-8 on the host", ex);
+			}
+		}
+
+		/** As {@link #read}, for any content. */
+		public byte @Nullable [] readBytes(String name, int most) {
 			FileTree.Stat stat = this.tree.find(FileTree.clean(name));
 			if (stat == null || !stat.isFile()) {
 				return null;
@@ -105,11 +118,7 @@ public final class HostFolders {
 				}
 				byte[] text = new byte[(int) size];
 				new DataInputStream(archive.body()).readFully(text);
-				return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString();
-			}
-			catch (CharacterCodingException ex) {
-				throw new EngineException(ErrorCode.CONFLICT, null,
-						name + " is no text in UTF-8: save it as UTF-8 on the host", ex);
+				return text;
 			}
 			catch (IOException ex) {
 				throw EngineException.brokeOff(archive.node(), ex);

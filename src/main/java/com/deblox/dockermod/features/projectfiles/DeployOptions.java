@@ -44,6 +44,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param inodes the inode of each read-only folder, if the client has read it on the host
  * @param outerEnvFile whether some of the variables are from an env file outside the
  * folder
+ * @param tracked the beginning of the SHA-256 digest of each file that git tracks in a
+ * folder which is not sent. For many files, the folder's name with a slash has one digest
  */
 public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
 		Map<String, String> variables, Map<String, Mode> modes,
@@ -55,7 +57,8 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> snapshots,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> proxies,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> inodes,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean outerEnvFile) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean outerEnvFile,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> tracked) {
 
 	/** The node never writes this file into a folder of the host. */
 	public static final String FILE = ".dockermod.json";
@@ -79,6 +82,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		unsent = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(unsent, Map.of())));
 		ofHost = List.copyOf(Objects.requireNonNullElse(ofHost, List.of()));
 		inodes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(inodes, Map.of())));
+		tracked = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(tracked, Map.of())));
 		proxies = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(proxies, Map.of())));
 		snapshots = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(snapshots, Map.of())));
 		snapshots.forEach((path, id) -> {
@@ -172,7 +176,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		change.accept(next);
 		return new DeployOptions(next.composeFiles, this.envFiles, this.profiles, this.variables, next.modes,
 				next.outside, next.home, next.unsent, next.ofHost, next.ownFolder, next.snapshots, this.proxies,
-				next.inodes, this.outerEnvFile);
+				next.inodes, this.outerEnvFile, this.tracked);
 	}
 
 	/** Returns the snapshots by their paths in the project. */

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -41,6 +42,8 @@ public final class ProjectFiles {
 
 	/** Words of a compose file that may name another file which compose needs. */
 	private static final Pattern MENTIONED = Pattern.compile("(.*\\.env[\\w.-]*|.*\\.ya?ml)");
+
+	private static final int LARGEST_COMPARED = 8_000_000;
 
 	private final ProjectStore store;
 
@@ -213,6 +216,31 @@ public final class ProjectFiles {
 		try (HostFolders.Folder folder = this.folders.open(path, context)) {
 			return names.stream().filter((name) -> folder == null || !folder.has(name)).toList();
 		}
+	}
+
+	/**
+	 * Returns the SHA-256 digests of those of some files that a folder of the host has,
+	 * and an empty string for one that the node cannot read.
+	 */
+	public Map<String, String> digestOnHost(String path, Collection<String> names, RequestContext context) {
+		Map<String, String> digests = new HashMap<>();
+		try (HostFolders.Folder folder = this.folders.open(path, context)) {
+			for (String name : names) {
+				try {
+					byte[] content = (folder != null) ? folder.readBytes(name, LARGEST_COMPARED) : null;
+					if (content != null) {
+						digests.put(name, Sha256.hex(content));
+					}
+				}
+				catch (EngineException ex) {
+					if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+						throw ex;
+					}
+					digests.put(name, "");
+				}
+			}
+		}
+		return digests;
 	}
 
 	public boolean hasFolder(String path, RequestContext context) {

@@ -185,6 +185,8 @@ public final class DraftChecker {
 				plan.findings());
 		new MissingData(this.files, project, plan).report(request, context);
 		new FolderChecks(this.files).report(plan, context);
+		new UndeliveredFiles(this.files, plan)
+			.report(this.planner.history().of(project).stream().findFirst().orElse(null), context);
 		if (request.isRestart()) {
 			this.planner.checkRestart(plan, context);
 		}

@@ -1,0 +1,75 @@
+package com.deblox.dockermod.features.deploys.checks;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+import com.deblox.dockermod.features.deploys.DeployLab;
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A deploy objects if a tracked file would not arrive. */
+class UndeliveredFilesLabTests extends LabTests {
+
+	private static final String FILE = """
+			services:
+			  web:
+			    WEB
+			    environment: {V: one}
+			    volumes: [%s]
+			""";
+
+	@TempDir
+	Path folder;
+
+	@AfterEach
+	void clean() {
+		shop().clean();
+		lab.run("shell", "node1", "rm", "-rf", "/srv/compose/shop");
+	}
+
+	private DeployLab shop() {
+		return new DeployLab(this.folder.resolve("shop"), node1);
+	}
+
+	private Dockermod commit(String name, String text) throws IOException {
+		shop().write(name, text);
+		Lab.execute(List.of("sh", "-ec",
+				"cd $0; git init -q -b main; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a",
+				shop().folder().toString()));
+		return shop().tryDeploy("--from-checkout", "--on", "node1");
+	}
+
+	private static String inWeb(String script) {
+		return DeployLab.docker("exec", "shop-web-1", "sh", "-c", script);
+	}
+
+	@Test
+	void trackedFileInAWritableFolderArrivesByEachRemedyAndCostsNoData() throws IOException {
+		shop().write("public/.gitkeep", "");
+		assertThat(commit("compose.yaml", FILE.formatted("'./public:/public'")).status()).isZero();
+		inWeb("mkdir /public/uploads; echo mine >/public/uploads/photo");
+
+		assertThat(commit("public/page", "one").err()).contains("No service would get your version of public/page");
+		inWeb("printf one >/public/page");
+		shop().deploy("--from-checkout");
+		inWeb("printf edited >/public/page");
+		assertThat(commit("README", "no change of the page").status()).isZero();
+
+		Dockermod changed = commit("public/page", "two");
+		assertThat(changed.status()).isEqualTo(1);
+		assertThat(changed.err()).contains("your version of public/page", ":ro");
+		shop().write("public/uploads/.gitkeep", "");
+		Dockermod fixed = commit("compose.yaml",
+				FILE.formatted("'./public:/public:ro', './public/uploads:/public/uploads'"));
+		assertThat(fixed.status()).as(fixed.toString()).isZero();
+		assertThat(inWeb("cat /public/page /public/uploads/photo")).isEqualTo("twomine");
+	}
+
+}
