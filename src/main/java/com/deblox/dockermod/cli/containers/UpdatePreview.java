@@ -41,7 +41,7 @@ record UpdatePreview(Invocation command, JsonNode change) {
 			};
 		}
 		if (usesTag() && status.equals("outdated")) {
-			changes.add("the image that " + image + " means on its host, which can be newer");
+			changes.add("the image that " + image + " means on its host, which can be newer, unless it keeps data");
 		}
 		return "would be replaced, with " + String.join("; ", changes);
 	}

@@ -64,7 +64,7 @@ public final class DeployCommand implements Callable<Integer> {
 	private @Nullable String node;
 
 	@Option(names = "--pull", paramLabel = "WHEN",
-			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for an unchanged service that keeps data, or an image that the cluster has built)")
+			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for a service that keeps data and has the same image line, or an image that the cluster has built)")
 	private @Nullable Pull pull;
 
 	@Option(names = "--no-build", description = "Do not build the services that have 'build'")

@@ -78,7 +78,7 @@ final class Recreation {
 		this.lifecycle.routes().checkReplaceable(group);
 		Map<String, SiteRoutes.Arrival> arrivals = new HashMap<>();
 		group.forEach((one) -> arrivals.put(one.id(), this.lifecycle.routes().expectReplacements(List.of(one))));
-		Replacement replacement = new Replacement(this.client, old, change);
+		Replacement replacement = new Replacement(this.client, old, change.sparingDataOf(old, this.client));
 		List<Pair> pairs = new ArrayList<>(
 				List.of(replacement.create(old.isRunningOrRestarting(), tied.stream().map(DockerObject::id).toList())));
 		List<String> warnings = new ArrayList<>(replacement.warnings());
@@ -164,7 +164,8 @@ final class Recreation {
 	void follow(ContainerDetails follower, @Nullable SpecChange change, boolean runs, Hooks hooks, List<Pair> pairs,
 			List<String> warnings) {
 		Replacement replacement = new Replacement(this.client, follower,
-				((change != null) ? change : SpecChange.none(!this.client.findImageOf(follower).isMissing()))
+				((change != null) ? change.sparingDataOf(follower, this.client)
+						: SpecChange.none(!this.client.findImageOf(follower).isMissing()))
 					.with(Sharing.redirect(follower, pairs.stream().collect(Collectors.toMap(Pair::oldId, Pair::id)))));
 		pairs.add(replacement.create(runs, List.of()));
 		warnings.addAll(replacement.warnings());

@@ -5,8 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.formats.MergePatch;
 import com.deblox.dockermod.core.recreation.SpecDiff;
+import com.deblox.dockermod.features.helpers.HostPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -58,6 +62,23 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 	static SpecChange none(boolean keepsImage) {
 		return new SpecChange(null, MissingNode.getInstance(), MissingNode.getInstance(), keepsImage, true, Set.of(),
 				Set.of());
+	}
+
+	/**
+	 * Returns the change for one container. One that keeps data gets another image only
+	 * on request, and so not with a change of its settings.
+	 */
+	SpecChange sparingDataOf(ContainerDetails container, EngineClient client) {
+		boolean keepsData = container.mounts()
+			.filter(MountPoint::isWritable)
+			.anyMatch((mount) -> mount.isVolume() || (mount.isBind() && !HostPaths.isOfHost(mount.source())
+					&& !HostPaths.isOfSystem(mount.source())));
+		// a host loses the image only when a build takes its tag
+		return (keepsData && !isEmpty() && this.image == null && !this.spec.has("Image")
+				&& !client.findImageOf(container).isMissing())
+						? new SpecChange(null, this.env, this.spec, true, this.acceptsDifferences, this.followers,
+								this.restarting)
+						: this;
 	}
 
 	/** Adds fields of the host configuration. */

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.deploys.extensions.OpenPort;
 
@@ -38,7 +39,9 @@ public final class OpenDatabaseCheck implements FeatureCheck {
 		ContainerDetails container = PlannedContainer.of(service, image);
 		boolean hasServerData = DatabasePaths.mountsOfServer(container, image).findAny().isPresent();
 		return hasServerData
-				|| ServerMounts.readLabel(container).filter((one) -> one.kind() != Database.Kind.SQLITE).isPresent()
+				|| Stream.of(Database.Kind.values())
+					.filter((kind) -> kind != Database.Kind.SQLITE)
+					.anyMatch((kind) -> service.label(Labels.BACKUP).strip().split(":", 2)[0].equals(kind.word()))
 				|| Stream.of(container.config(), image.config())
 					.flatMap((config) -> ServerMounts.wordsOf(config).stream())
 					.anyMatch(SERVER.asMatchPredicate());

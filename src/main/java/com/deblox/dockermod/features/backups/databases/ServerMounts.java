@@ -87,7 +87,7 @@ public final class ServerMounts implements DatabaseMounts {
 			.toList();
 	}
 
-	static Optional<Database> readLabel(ContainerDetails container) {
+	private static Optional<Database> readLabel(ContainerDetails container) {
 		try {
 			return Optional.of(container.label(Labels.BACKUP).strip())
 				.filter((label) -> !label.isEmpty())

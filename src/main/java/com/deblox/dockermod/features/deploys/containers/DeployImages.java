@@ -99,9 +99,10 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 	/**
 	 * A site with uploads is what its team means to deploy, and a job has nothing to
 	 * restart.
+	 * @param isOfSite whether a site of the project has the same image
 	 */
-	public static boolean keepsData(ComposeService service, ImageDetails image) {
-		if (image.isMissing() || service.isScheduled() || !service.label(Labels.DOMAIN).isBlank()) {
+	public static boolean keepsData(ComposeService service, ImageDetails image, boolean isOfSite) {
+		if (image.isMissing() || service.isScheduled() || isOfSite || !service.label(Labels.DOMAIN).isBlank()) {
 			return !image.volumePaths().isEmpty();
 		}
 		return !image.volumePaths().isEmpty()
@@ -242,7 +243,7 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 			.flatMap(List::stream)
 			.filter((name) -> find(name, context).id().equals(image.id()))
 			.findFirst()
-			.or(() -> image.references().stream().filter((name) -> name.contains("@")).findFirst())
+			.or(image::findDigest)
 			.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, null,
 					"No host has the image " + image.name() + " of deploy " + deploy.number()
 							+ " any more, and it came from no registry: build that version again, and deploy it"));

@@ -222,6 +222,11 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 			this(name, id, references, null);
 		}
 
+		/** Finds the name by which a registry has exactly this image. */
+		public Optional<String> findDigest() {
+			return this.references.stream().filter((reference) -> reference.contains("@")).findFirst();
+		}
+
 		/** Returns its id, and the names that never mean another image. */
 		public Stream<String> exactNames() {
 			return Stream.concat(Stream.of(this.id), this.references.stream());

@@ -121,8 +121,8 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		run.model()
 			.tasks()
 			.forEach((name, model) -> this.images
-				.describe(Objects.requireNonNull(run.plan().images().get(name)),
-						run.plan().goal().exactName(model.imageOf(name)), true, run.context())
+				.describe(Objects.requireNonNull(run.plan().images().get(name)), run.plan().goal().exactImageOf(name),
+						true, run.context())
 				.ifPresent((image) -> used.put(name, image)));
 		return running.withReport(running.described().ended(services, replaced))
 			.succeeded(used, findOverlapping(run, now), waiting, versions)

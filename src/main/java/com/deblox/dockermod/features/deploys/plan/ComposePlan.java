@@ -90,14 +90,14 @@ public final class ComposePlan {
 	/**
 	 * Lists the steps.
 	 * @param hashes the hash of each service of {@link #toHash()}
-	 * @param imageIds returns the id of an image, or an empty string
+	 * @param imageIds returns the id of a service's image, or an empty string
 	 * @param outdated the services that change for a reason which compose does not see
 	 */
 	public List<DeployStep> steps(Map<String, String> hashes, UnaryOperator<String> imageIds, Set<String> outdated) {
 		Set<String> changed = new HashSet<>(outdated);
 		this.model.allServices().forEach((service) -> {
 			String name = service.name();
-			String image = containersOf(name).isEmpty() ? "" : imageIds.apply(this.model.imageOf(name));
+			String image = containersOf(name).isEmpty() ? "" : imageIds.apply(name);
 			if (containersOf(name).stream()
 				.anyMatch((container) -> !container.label(Labels.CONFIG_HASH).equals(hashes.get(name))
 						|| !(image.isEmpty() || container.imageId().equals(image)) || lacksResource(container, service)

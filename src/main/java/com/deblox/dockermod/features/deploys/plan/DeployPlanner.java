@@ -72,7 +72,8 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 			versions.put(name, now);
 		});
 		return new Goal(project, request, model, files, hashes, versions, outdated,
-				this.networks.find(project, model, existing, context), waiting);
+				this.networks.find(project, model, existing, context), waiting,
+				new KeptImages(request, model, existing, last, this.containers, this.images, context).find());
 	}
 
 	/**
@@ -85,7 +86,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		ServiceChanges changes = changes(goal, existing, image);
 		ComposePlan plan = new ComposePlan(model, existing);
 		Map<String, DeployStep> steps = new LinkedHashMap<>();
-		plan.steps(changes.hashes(), changes.imageIds(), goal.outdated())
+		plan.steps(changes.hashes(), changes::imageIdOf, goal.outdated())
 			.forEach((step) -> steps.put(step.service(), step));
 		goal.waiting().checkRollsOut(existing.isEmpty(), goal.changesNetwork());
 		if (goal.request().isRestart()) {
@@ -110,7 +111,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 				return step;
 			}
 			if (step.is(Action.RECREATE)) {
-				return replacement.choose(step, image.apply(model.imageOf(step.service())),
+				return replacement.choose(step, image.apply(goal.exactImageOf(step.service())),
 						plan.shares(step.service()));
 			}
 			return (step.is(Action.KEEP) && restarts(step.service(), model, steps))
@@ -122,7 +123,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 	private static DeployStep noteRebuild(Goal goal, DeployStep step, Function<String, ImageDetails> images) {
 		String image = goal.model().imageOf(step.service());
 		if (step.containers() == 0 || !goal.isBuilt(image)
-				|| !DeployImages.keepsData(goal.model().service(step.service()), images.apply(image))) {
+				|| !DeployImages.keepsData(goal.model().service(step.service()), images.apply(image), false)) {
 			return step;
 		}
 		if (step.is(Action.KEEP) && goal.request().images().builtAs().isEmpty()) {

@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 
 /**
@@ -19,10 +20,11 @@ import com.deblox.dockermod.features.deploys.request.DeployRequest;
  * @param outdated the services whose files have changed, which compose does not notice
  * @param changesNetwork whether compose must stop all containers to create a network
  * again
+ * @param keptImages the image of each service that keeps its own, whatever its tag means
  */
 public record Goal(ProjectId project, DeployRequest request, ComposeModel model, Map<String, String> files,
 		Map<String, String> hashes, Map<String, Map<String, String>> versions, Set<String> outdated,
-		boolean changesNetwork, WaitingServices waiting) {
+		boolean changesNetwork, WaitingServices waiting, Map<String, Deploy.Image> keptImages) {
 
 	/** Whether the client builds an image, for this service or for another one. */
 	public boolean isBuilt(String image) {
@@ -42,6 +44,13 @@ public record Goal(ProjectId project, DeployRequest request, ComposeModel model,
 			.map(Map.Entry::getValue)
 			.findFirst()
 			.orElse(image);
+	}
+
+	/** Returns the name under which to look for the image of a service or a task. */
+	public String exactImageOf(String service) {
+		Deploy.Image kept = this.keptImages.get(service);
+		return (kept != null) ? kept.id()
+				: exactName(this.model.tasks().getOrDefault(service, this.model).imageOf(service));
 	}
 
 	/** Lets a search for images find those that the client has built. */

@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -72,9 +73,8 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 				default -> texts.put(key, value.toString());
 			}
 		});
-		mountedImages(this.goal.model().service(name))
-			.forEach((target, image) -> texts.put(MOUNTED + target, this.imageIds
-				.apply(this.goal.model().services().containsKey(image) ? this.goal.model().imageOf(image) : image)));
+		mountedImages(this.goal.model().service(name)).forEach((target, image) -> texts.put(MOUNTED + target,
+				this.goal.model().services().containsKey(image) ? imageIdOf(image) : this.imageIds.apply(image)));
 		this.goal.model().secrets().versions(name).forEach((secret, id) -> texts.put("secret " + secret, id));
 		texts.replaceAll((key, text) -> Sha256.hex(text).substring(0, DockerFormat.SHORT_ID));
 		return texts;
@@ -148,9 +148,15 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 			.toList();
 	}
 
+	/** Returns the id of the image that a service gets, or an empty string. */
+	String imageIdOf(String service) {
+		Deploy.Image kept = this.goal.keptImages().get(service);
+		return (kept != null) ? kept.id() : this.imageIds.apply(this.goal.model().imageOf(service));
+	}
+
 	/** Returns the id of a service's image, if one of its containers has another one. */
 	private Optional<String> newImage(String name) {
-		return Optional.of(this.imageIds.apply(this.goal.model().imageOf(name)))
+		return Optional.of(imageIdOf(name))
 			.filter((id) -> !id.isEmpty() && replicas(name).anyMatch((row) -> !row.imageId().equals(id)));
 	}
 
@@ -170,6 +176,11 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
 			step = step.withNote("It gets an image again that a rollback has withdrawn.");
 		}
+		if (step.containers() > 0 && this.goal.keptImages().containsKey(name)
+				&& !List.of("", imageIdOf(name)).contains(this.imageIds.apply(step.image()))) {
+			step = step.withNote("It keeps its image for the sake of its data, although " + step.image()
+					+ " means another version by now. To change that, deploy with --pull always.");
+		}
 		if (this.goal.model().entry("services", name).at("/deploy/mode").asString("").equals("global")) {
 			step = step.withNote("Compose ignores 'mode: global': set deploy.replicas instead.");
 		}
@@ -186,16 +197,16 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 		if (had.isEmpty()) {
 			return this.goal.model().service(name).isScheduled() ? List.of("new") : List.of();
 		}
-		return shorten(compare(name, Optional.of(this.imageIds.apply(this.goal.model().imageOf(name)))
-			.filter((id) -> !id.isEmpty() && !id.equals(had.get().id()))));
+		return shorten(compare(name,
+				Optional.of(imageIdOf(name)).filter((id) -> !id.isEmpty() && !id.equals(had.get().id()))));
 	}
 
 	private Set<String> compare(String name, Optional<String> newImage) {
 		Set<String> causes = new LinkedHashSet<>();
 		recorded(name).ifPresent((had) -> causes.addAll(differences(had.settings(), settings(name))));
-		newImage.ifPresent((id) -> {
+		describeImage(name, newImage).ifPresent((change) -> {
 			causes.remove(IMAGE);
-			causes.add(IMAGE + " " + id.replaceFirst("^\\w+:(.{12}).*", "$1"));
+			causes.add(change);
 		});
 		if (this.goal.outdated().contains(name)) {
 			causes.addAll(last()
@@ -205,6 +216,25 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 				.orElse(List.of("files")));
 		}
 		return causes;
+	}
+
+	private Optional<String> describeImage(String name, Optional<String> newImage) {
+		// a rollback can name an image by its digest
+		String next = this.history.stream()
+			.filter((deploy) -> Objects.equals(deploy.number(), this.goal.request().rollbackTo()))
+			.flatMap((deploy) -> Stream.ofNullable(deploy.images().get(name)))
+			.map(Deploy.Image::name)
+			.findFirst()
+			.orElse(this.goal.model().imageOf(name));
+		return last().map((deploy) -> deploy.images().get(name))
+			.filter((had) -> replicas(name).allMatch((row) -> row.imageId().equals(had.id())))
+			.map(Deploy.Image::name)
+			.or(() -> replicas(name).map(ContainerSummary::imageName).findFirst())
+			.filter((former) -> !former.isEmpty() && !former.startsWith("sha256:")
+					&& !ImageReference.asListed(former).equals(ImageReference.asListed(next)))
+			.map((former) -> IMAGE + " changes from " + former + " to " + next)
+			.or(() -> newImage.map((id) -> IMAGE + " changes to another version of " + next + " ("
+					+ id.replaceFirst("^\\w+:(.{12}).*", "$1") + ")"));
 	}
 
 	private List<String> causes(String name) {

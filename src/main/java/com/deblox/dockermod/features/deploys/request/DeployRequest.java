@@ -47,7 +47,7 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 		JsonNode none = MissingNode.getInstance();
 		return new DeployRequest(origin, draft, layout, Images.missing(pinned, none),
 				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
-				new Extras("", false, List.of(), none, none, original, null));
+				new Extras("", List.of(), none, none, original, null));
 	}
 
 	/**
@@ -111,20 +111,18 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * The fields of a request that no later deploy inherits.
 	 *
 	 * @param commit the git commit of the client's folder, or an empty string
-	 * @param sparesData whether an unchanged database keeps its image
 	 * @param skipped the init services that do not run
 	 * @param model the digests of the settings, as the client's compose has read them
 	 * @param data the folders that the client takes for data, and does not send
 	 * @param original in the preview of a copy, the project whose secrets it would get
 	 * @param restarted in a restart, its services, or an empty list for all
 	 */
-	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data,
-			@Nullable String original, @Nullable List<String> restarted) {
+	public record Extras(String commit, List<String> skipped, JsonNode model, JsonNode data, @Nullable String original,
+			@Nullable List<String> restarted) {
 
 		static Extras of(JsonNode json) {
 			String commit = json.at("/options/commit").asString("");
-			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
-					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
+			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "", DockerFormat.texts(json.path("skip")),
 					json.at("/options/model"), json.at("/options/data"), null,
 					json.has("services") ? DockerFormat.texts(json.path("services")) : null);
 		}
@@ -136,24 +134,28 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 *
 	 * @param pull always, missing or never
 	 * @param pullsLocal whether a pull also replaces the images that hosts have built
+	 * @param replacesKept whether the services that keep data also get the newest images
 	 * @param built the services whose images the client has built
 	 * @param builtAs for each of these, a tag that only this build has set
 	 * @param pinned the images that some services get, whatever the files say
 	 * @param logins the client's own credentials, as under {@code auths} in
 	 * {@code config.json}
 	 */
-	public record Images(String pull, boolean pullsLocal, Set<String> built, Map<String, String> builtAs,
-			Map<String, String> pinned, JsonNode logins) {
+	public record Images(String pull, boolean pullsLocal, boolean replacesKept, Set<String> built,
+			Map<String, String> builtAs, Map<String, String> pinned, JsonNode logins) {
 
 		static Images of(String pull, JsonNode json) {
 			Map<String, String> builtAs = new TreeMap<>();
 			json.at("/options/builtAs").forEachEntry((service, tag) -> builtAs.put(service, tag.asString("")));
-			return new Images(pull, json.at("/options/pullsLocal").asBoolean(false),
+			boolean pullsLocal = json.at("/options/pullsLocal").asBoolean(false);
+			return new Images(pull, pullsLocal,
+					pullsLocal || (json.path("pull").asString("").equals("always")
+							&& !json.at("/options/sparesData").asBoolean(false)),
 					Set.copyOf(DockerFormat.texts(json.path("built"))), builtAs, Map.of(), json.path("logins"));
 		}
 
 		static Images missing(Map<String, String> pinned, JsonNode logins) {
-			return new Images("missing", false, Set.of(), Map.of(), pinned, logins);
+			return new Images("missing", false, false, Set.of(), Map.of(), pinned, logins);
 		}
 
 		/** Leaves out the credentials. */

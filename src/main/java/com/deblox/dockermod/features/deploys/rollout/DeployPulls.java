@@ -65,8 +65,9 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 	 * @throws DeployFailure if a pull fails
 	 */
 	public boolean pull(DeployRun run, Consumer<Deploy.Image> pulled) {
+		boolean hasPulledKept = pullKept(run);
 		if (run.request().images().pull().equals("never")) {
-			return false;
+			return hasPulledKept;
 		}
 		ComposeModel model = run.model();
 		Function<String, ImageDetails> found = this.images.finder(run.context());
@@ -81,7 +82,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			Stream<String> others = ServiceChanges.otherImages(model, model.service(step.service()));
 			Stream
 				.concat(Stream.of(model.imageOf(step.service()))
-					.filter((name) -> needsPull(run, step, found.apply(name))),
+					.filter((name) -> isOutdated(run, model.service(step.service()), found.apply(name))),
 						others.filter((name) -> !name.isEmpty() && found.apply(name).isMissing()))
 				.forEach((name) -> wanted
 					.computeIfAbsent(new Wanted(name, run.model().platformOf(service)), (key) -> new ArrayList<>())
@@ -93,7 +94,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			.forEach((some) -> Concurrently.forEach(some, (one) -> notingNew(one.getKey().name(), pulled,
 					() -> pull(run, one.getKey(), one.getValue(), () -> adviceAfterFailure(run, one.getKey())))));
 		pullTasks(run, found, pulled);
-		return !wanted.isEmpty();
+		return hasPulledKept || !wanted.isEmpty();
 	}
 
 	/**
@@ -140,7 +141,8 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 
 	private boolean isOutdated(DeployRun run, ComposeService service, ImageDetails image) {
 		String policy = service.json().path("pull_policy").asString(run.request().images().pull());
-		if (!DeployImages.allowsPull(service.json()) || run.plan().goal().isBuilt(service.image())) {
+		if (!DeployImages.allowsPull(service.json()) || run.plan().goal().isBuilt(service.image())
+				|| run.plan().goal().keptImages().containsKey(service.name())) {
 			return false;
 		}
 		if (image.isMissing() || !isDue(policy, image, Instant.now()) || service.image().contains("@")) {
@@ -162,23 +164,52 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 	 * built. By default, a stranger's image of the same name must not replace that.
 	 */
 	private static boolean isAskedFor(DeployRun run, ComposeService service) {
-		return run.request().images().pullsLocal() || (service.has("build") && !run.request().origin().isApply()
-				&& service.json().path("pull_policy").asString("").equals("always"));
+		// an apply builds nothing, so it must leave a service's build alone
+		return run.request().images().pullsLocal()
+				|| (service.json().path("pull_policy").asString("").matches("always|daily|weekly|every_.*")
+						&& !(service.has("build") && run.request().origin().isApply()));
 	}
 
-	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
-		ComposeService service = run.model().service(step.service());
-		if (!isOutdated(run, service, image)) {
-			return false;
+	/** Whether a build in the cluster hides an image that somebody has asked for. */
+	private boolean isHidden(DeployRun run, Wanted image) {
+		return (run.request().images().pullsLocal() || run.model()
+			.allServices()
+			.anyMatch((service) -> service.image().equals(image.name()) && isAskedFor(run, service)))
+				&& this.images.isLocal(image.name(), run.context());
+	}
+
+	/**
+	 * Pulls the images that services keep, and that no available host has any more.
+	 * @return whether it has pulled one
+	 */
+	private boolean pullKept(DeployRun run) {
+		boolean hasPulled = false;
+		for (DeployStep step : run.plan().steps()) {
+			Deploy.Image kept = run.plan().goal().keptImages().get(step.service());
+			ComposeService service = run.model().service(step.service());
+			if (kept == null || (step.containers() == 0 && !service.isScheduled()) || step.is(DeployStep.Action.WAIT)) {
+				continue;
+			}
+			if (run.request().images().pull().equals("always") && !service.has("pull_policy")) {
+				run.progress()
+					.print("Image " + step.image() + " is not pulled for " + step.service()
+							+ ", which keeps data. To pull it, add --pull always.");
+			}
+			if ((service.isScheduled()
+					|| step.is(DeployStep.Action.CREATE, DeployStep.Action.RECREATE, DeployStep.Action.SCALE))
+					&& this.images.find(kept.id(), run.context()).isMissing()) {
+				String advice = "\nNothing has changed. To give " + step.service() + " the newest " + step.image()
+						+ ", which can change its data for good, deploy with --pull always.";
+				String lost = "No available host has the image that " + step.service() + " has had so far.";
+				String digest = kept.findDigest().orElseThrow(() -> new DeployFailure(lost + advice));
+				pull(run, new Wanted(digest, run.model().platformOf(service.json())), List.of(), () -> advice);
+				if (this.images.find(kept.id(), run.context()).isMissing()) {
+					throw new DeployFailure(lost + advice);
+				}
+				hasPulled = true;
+			}
 		}
-		if (run.request().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
-				&& DeployImages.keepsData(service, image)) {
-			run.progress()
-				.print("Image " + step.image() + " is not pulled for " + step.service()
-						+ ", which keeps data and has not changed. To pull it, add --pull always.");
-			return false;
-		}
-		return true;
+		return hasPulled;
 	}
 
 	/** Whether a {@code pull_policy} asks for an image that the cluster has. */
@@ -219,7 +250,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 						failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage() + advice.get());
 			}
 		}
-		if (run.request().images().pullsLocal() && this.images.isLocal(image.name(), run.context())) {
+		if (isHidden(run, image)) {
 			throw new DeployFailure("The cluster's own build of " + image.name()
 					+ " takes priority over the pulled image, so nothing has changed: run 'docker rmi --force "
 					+ image.name() + "', and deploy again");
@@ -247,7 +278,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		if (run.data() != null) {
 			return "";
 		}
-		if (run.request().images().pullsLocal() && this.images.isLocal(image.name(), run.context())) {
+		if (isHidden(run, image)) {
 			return "\nNothing has changed. The cluster's image was built or loaded on a host: to keep it, give its service 'pull_policy: never'.";
 		}
 		return "\nNothing has changed." + (this.images.find(image.name(), run.context()).isMissing() ? ""

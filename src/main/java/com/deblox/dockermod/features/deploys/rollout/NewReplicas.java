@@ -54,8 +54,8 @@ final class NewReplicas {
 	 */
 	private final Lock lock = new ReentrantLock();
 
-	/** The image that each name meant when the rollout began. */
-	private final Map<String, PlannedImage> planned = new ConcurrentHashMap<>();
+	/** The image that each name and exact name meant when the rollout began. */
+	private final Map<List<String>, PlannedImage> planned = new ConcurrentHashMap<>();
 
 	NewReplicas(DeployRun run, Deploy.Journal journal, RolloutState state, ComposeCalls compose,
 			ProjectContainers containers, DeployImages images) {
@@ -72,8 +72,9 @@ final class NewReplicas {
 	}
 
 	private PlannedImage planned(String service) {
-		return this.planned.computeIfAbsent(this.run.model().imageOf(service),
-				(name) -> PlannedImage.of(this.run, name, this.images));
+		return this.planned.computeIfAbsent(
+				List.of(this.run.model().imageOf(service), this.run.plan().goal().exactImageOf(service)),
+				(names) -> PlannedImage.of(this.run, service, this.images, this.containers));
 	}
 
 	ReplicaGate.Template template(String service) {

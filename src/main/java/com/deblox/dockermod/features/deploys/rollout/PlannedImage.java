@@ -1,16 +1,18 @@
 package com.deblox.dockermod.features.deploys.rollout;
 
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,35 +22,46 @@ import tools.jackson.databind.node.ObjectNode;
  * builds or pulls the same tag meanwhile.
  *
  * @param hasTagMoved whether its name means another image by now
+ * @param isKept whether the service keeps this image for the sake of its data
+ * @param client reaches the new containers
  */
-record PlannedImage(ImageDetails details, BooleanSupplier hasTagMoved) {
+record PlannedImage(ImageDetails details, BooleanSupplier hasTagMoved, boolean isKept, EngineClient client) {
 
-	static PlannedImage of(DeployRun run, String name, DeployImages images) {
-		ImageDetails image = images.find(run.plan().goal().exactName(name), run.context());
+	static PlannedImage of(DeployRun run, String service, DeployImages images, ProjectContainers containers) {
+		String name = run.model().imageOf(service);
+		ImageDetails image = images.find(run.plan().goal().exactImageOf(service), run.context());
 		return new PlannedImage(image,
-				() -> !image.isMissing() && !images.find(name, run.context()).id().equals(image.id()));
+				() -> !image.isMissing() && !images.find(name, run.context()).id().equals(image.id()),
+				run.plan().goal().keptImages().containsKey(service), containers.client(run.context()));
 	}
 
 	/**
 	 * Creates a container. It names its image by the id only if the tag has moved,
 	 * because people and updates need the tag.
+	 * @param next answers only the request for a create
 	 */
 	NodeResponse.Answered create(EngineRequest request, ObjectNode spec, Engine next) {
 		if (!this.hasTagMoved.getAsBoolean()) {
 			NodeResponse.Answered response = send(request, spec, next);
 			String id = response.createdId();
 			// a create takes long if its host needs a copy of the image
-			if (id == null || !this.hasTagMoved.getAsBoolean()) {
+			if (id == null || !(this.hasTagMoved.getAsBoolean() || (this.isKept && hasOtherImage(id)))) {
 				return response;
 			}
-			NodeResponse.Answered removal = NodeResponse.Answered.of(next.execute(EngineRequest.of("DELETE",
-					DockerPath.of("containers", id), request.context(), Deadline.in(Duration.ofMinutes(1)))));
-			if (removal.isError()) {
-				return removal;
+			try {
+				this.client.remove(id);
+			}
+			catch (DaemonError ex) {
+				throw new EngineException(ErrorCode.CONFLICT, response.node(), ex.getMessage(), ex);
 			}
 		}
 		spec.put("Image", this.details.id()).withObjectProperty("Labels").put(Labels.COMPOSE_IMAGE, this.details.id());
 		return send(request, spec, next);
+	}
+
+	/** Somebody can have pulled the tag directly at the daemon of its host. */
+	private boolean hasOtherImage(String id) {
+		return !this.details.isMissing() && !this.details.hasId(this.client.inspect(id).imageId());
 	}
 
 	private static NodeResponse.Answered send(EngineRequest request, ObjectNode spec, Engine next) {

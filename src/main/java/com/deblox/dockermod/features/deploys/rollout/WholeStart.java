@@ -211,7 +211,7 @@ public final class WholeStart {
 	private EngineResponse create(EngineRequest create, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
 		String service = new CreateRequest(spec).label(Labels.SERVICE);
-		PlannedImage image = PlannedImage.of(this.run, this.run.model().imageOf(service), this.images);
+		PlannedImage image = PlannedImage.of(this.run, service, this.images, this.containers);
 		new EarlyCheckChoice(image.details(), this.run.model().isNeeded(service, Dependency.HEALTHY)).applyTo(spec,
 				null);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);

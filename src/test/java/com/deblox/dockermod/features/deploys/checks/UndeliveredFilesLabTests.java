@@ -8,9 +8,12 @@ import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,10 +31,12 @@ class UndeliveredFilesLabTests extends LabTests {
 	@TempDir
 	Path folder;
 
+	private @Nullable Path onHost;
+
 	@AfterEach
-	void clean() {
+	void clean() throws IOException {
 		shop().clean();
-		lab.run("shell", "node1", "rm", "-rf", "/srv/compose/shop");
+		FileSystemUtils.deleteRecursively(this.onHost);
 	}
 
 	private DeployLab shop() {
@@ -54,6 +59,7 @@ class UndeliveredFilesLabTests extends LabTests {
 	void trackedFileInAWritableFolderArrivesByEachRemedyAndCostsNoData() throws IOException {
 		shop().write("public/.gitkeep", "");
 		assertThat(commit("compose.yaml", FILE.formatted("'./public:/public'")).status()).isZero();
+		this.onHost = Path.of(DeployLab.docker("inspect", "-f", "{{(index .Mounts 0).Source}}", "shop-web-1"));
 		inWeb("mkdir /public/uploads; echo mine >/public/uploads/photo");
 
 		assertThat(commit("public/page", "one").err()).contains("No service would get your version of public/page");
@@ -68,7 +74,8 @@ class UndeliveredFilesLabTests extends LabTests {
 		shop().write("public/uploads/.gitkeep", "");
 		Dockermod fixed = commit("compose.yaml",
 				FILE.formatted("'./public:/public:ro', './public/uploads:/public/uploads'"));
-		assertThat(fixed.status()).as(fixed.toString()).isZero();
+		assertThat(fixed.err()).contains("would see your files in the place of").doesNotContain("your version");
+		shop().deploy("--from-checkout", "--accept", "empty-storage");
 		assertThat(inWeb("cat /public/page /public/uploads/photo")).isEqualTo("twomine");
 	}
 

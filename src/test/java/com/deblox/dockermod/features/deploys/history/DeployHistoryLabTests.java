@@ -168,7 +168,8 @@ class DeployHistoryLabTests extends LabTests {
 				.hasSize(1);
 			app.publish("2", Releases.SERVER);
 			assertThat(deploy(file.formatted("pull_policy: missing"))).doesNotContain("Pulling");
-			assertThat(deploy(file.formatted(""))).containsPattern("a +recreate .* image \\w{12}")
+			assertThat(deploy(file.formatted("")))
+				.containsPattern("a +recreate .* image changes to another version of \\S+ \\(\\w{12}")
 				.doesNotContain("withdrawn");
 			assertThat(this.shop.run("rollback", "shop")).contains("still means another image");
 			assertThat(this.shop.run("projects", "apply", "shop", "--dry-run")).contains("a rollback has withdrawn");

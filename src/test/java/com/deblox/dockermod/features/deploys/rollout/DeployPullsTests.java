@@ -36,7 +36,7 @@ class DeployPullsTests {
 			.valueToTree(Map.of("labels", Map.of(label, "set"), "volumes",
 					List.of(Map.of("type", type, "source", source, "read_only", isReadOnly))));
 		assertThat(DeployImages.keepsData(new ComposeService("redis", service),
-				new ImageDetails(JsonMapper.shared().valueToTree(Map.of("Id", "1")))))
+				new ImageDetails(JsonMapper.shared().valueToTree(Map.of("Id", "1"))), false))
 			.isEqualTo(keeps);
 	}
 
