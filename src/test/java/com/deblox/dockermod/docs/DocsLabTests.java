@@ -76,7 +76,6 @@ class DocsLabTests extends LabTests {
 		node1.send("POST", "/cluster/backups/nightly?expected=false");
 		removeContainers();
 		lab.docker("node1", "network", "prune", "-f");
-		lab.docker("node1", "volume", "prune", "-af");
 		MoveLab.removeTools();
 		// several pages deploy projects of the same name
 		for (JsonNode project : node1.send("GET", "/cluster/projects").json().path("projects")) {
@@ -84,6 +83,8 @@ class DocsLabTests extends LabTests {
 					+ project.path("dockerInstance").asString();
 			await(30).until(() -> node1.send("DELETE", files).status() == 204);
 		}
+		forgetProjects();
+		lab.docker("node1", "volume", "prune", "-af");
 		for (LabNode node : lab.nodes()) {
 			node1.send("POST", "/cluster/nodes/" + node.name() + "/undrain");
 			node1.send("POST", "/cluster/nodes/" + node.name() + "/register");

@@ -88,6 +88,22 @@ public abstract class LabTests {
 		Person.revokeAll(node1);
 		removeContainers();
 		lab.nodes().forEach((node) -> await(30).until(() -> node.listedIds().isEmpty()));
+		forgetProjects();
+	}
+
+	/**
+	 * Forgets the deploys of earlier tests. A prune would spare their volumes, and a
+	 * deploy under the same name would miss their data.
+	 */
+	public static void forgetProjects() {
+		JsonNode listed = node1.send("GET", "/cluster/projects?all=true").json();
+		for (String list : List.of("projects", "ofUsers")) {
+			for (JsonNode project : listed.path(list)) {
+				String owner = project.path("owner").asString();
+				node1.send("DELETE", "/cluster/projects/" + project.path("name").asString() + "/files?node="
+						+ project.path("dockerInstance").asString() + (owner.isEmpty() ? "" : "&owner=" + owner));
+			}
+		}
 	}
 
 	/** Removes all containers, on all hosts at the same time. */
@@ -113,6 +129,7 @@ public abstract class LabTests {
 					left.add(problem);
 				}
 				else if (kind.equals("backup-failed")) {
+					forgetProjects();
 					lab.docker("node1", "volume", "prune", "-af");
 					left.add(problem);
 				}

@@ -98,8 +98,9 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * hides their aliases from the daemon, and shows them again in an inspect
  * @param imageTags lets a tag mean the newest image of the cluster
  * @param imagePrunes spares the images of rollbacks and failovers
- * @param containerPrunes spares the containers that a change has stopped
- * @param volumePrunes spares the volumes of tasks, of changes and of recent moves
+ * @param containerPrunes spares the containers of deployed projects and of changes
+ * @param volumePrunes spares the volumes of deployed projects, of changes and of recent
+ * moves
  * @param imageIds gives an image the same id on all hosts
  * @param imageExports reads only the layers that the target of a copy lacks
  * @param networkIds gives a network the same id on all hosts

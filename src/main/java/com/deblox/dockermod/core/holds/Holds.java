@@ -113,10 +113,6 @@ public final class Holds {
 		return isChanging(HoldScope.volume("", volume.name(), host)) || isProjectChanging(volume);
 	}
 
-	public boolean isAnyChanging() {
-		return changes().findAny().isPresent();
-	}
-
 	private boolean isProjectChanging(DockerObject member) {
 		String project = ContainerEntry.indexed(member.label(Labels.PROJECT));
 		return changes().flatMap((hold) -> hold.change().scopes().stream())

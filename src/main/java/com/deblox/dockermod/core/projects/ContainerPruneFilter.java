@@ -5,8 +5,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Refusal;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -20,10 +22,10 @@ import com.deblox.dockermod.base.formats.PruneFilter;
 import com.deblox.dockermod.core.holds.Holds;
 
 /**
- * Prunes this host's containers, but spares those that a change holds. A deploy, an
- * update, a backup and a restore each stop containers that they will start again, and
- * without these, the next prune of volumes would take their data. While a container of
- * this host is held, the node removes the others one by one.
+ * Prunes this host's containers, but spares the replicas of deployed projects, and those
+ * that a change holds. A deploy, an update, a backup and a restore each stop containers
+ * that they will start again, and without these, the next prune of volumes would take
+ * their data. If this host has such a container, the node removes the others one by one.
  */
 public final class ContainerPruneFilter implements EngineFilter {
 
@@ -31,11 +33,14 @@ public final class ContainerPruneFilter implements EngineFilter {
 
 	private final NodeName self;
 
+	private final ProjectDirectory directory;
+
 	private final Holds holds;
 
 	private final Clock clock;
 
-	ContainerPruneFilter(NodeName self, Holds holds, Clock clock) {
+	ContainerPruneFilter(NodeName self, ProjectDirectory directory, Holds holds, Clock clock) {
+		this.directory = directory;
 		this.self = self;
 		this.holds = holds;
 		this.clock = clock;
@@ -48,18 +53,16 @@ public final class ContainerPruneFilter implements EngineFilter {
 
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
-		if (!this.holds.isAnyChanging()) {
-			return next.execute(request);
-		}
 		EngineClient client = EngineClient.of(next, request.context(), request::deadline).onRefusal(Refusal.BROKE_OFF);
 		List<ContainerSummary> all = client.list();
-		// a running one counts, because its change can stop it during the prune
-		if (all.stream().noneMatch(this::isHeld)) {
+		Predicate<ContainerView> isDeployed = this.directory.deployedReplicas();
+		// a running one counts, because it can stop during the prune
+		if (all.stream().noneMatch((row) -> isDeployed.test(row) || isHeld(row))) {
 			return next.execute(request);
 		}
 		PruneFilter filter = PruneFilter.of(request, this.clock.instant());
 		return remove(all.stream()
-			.filter((row) -> STOPPED.contains(row.status())
+			.filter((row) -> STOPPED.contains(row.status()) && !isDeployed.test(row)
 					&& filter.accepts(row.labels(), Instant.ofEpochSecond(row.created())))
 			.toList(), client);
 	}

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -217,6 +218,31 @@ public final class ProjectDirectory {
 			.filter((project) -> get(project).isDeployed())
 			.flatMap((project) -> this.stored.needsOf(project).stream())
 			.toList();
+	}
+
+	/**
+	 * Returns a test for the volumes that a deploy or a rollback would mount again, also
+	 * after a removal. It can block like {@link #needs}.
+	 */
+	Predicate<VolumeDetails> deployedVolumes() {
+		List<ProjectId> projects = withHistory().toList();
+		return (volume) -> projects.stream().anyMatch((project) -> this.stored.mounts(project, volume));
+	}
+
+	/** Returns a test for the replicas of the projects that have a successful deploy. */
+	Predicate<ContainerView> deployedReplicas() {
+		List<ProjectId> projects = withHistory().toList();
+		return (container) -> container.label(Labels.ONE_OFF).equals("False") && container.hasLabel(Labels.NUMBER)
+				&& projects.stream()
+					.filter((project) -> project.name().equals(container.label(Labels.PROJECT)))
+					.anyMatch((project) -> project.owner().equals(container.label(Caller.OWNER))
+							|| this.stored.namesOwner(project.projectName()));
+	}
+
+	private Stream<ProjectId> withHistory() {
+		return this.stored.select((project) -> true)
+			.filter((records) -> records.version() != null)
+			.map(StoredProjects.Records::project);
 	}
 
 }

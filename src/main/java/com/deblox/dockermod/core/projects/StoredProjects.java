@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.labels.ProjectName;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ public interface StoredProjects {
 
 	/** Returns the needs of each task in the last deploy of a project. It can block. */
 	List<TaskNeeds> needsOf(ProjectId project);
+
+	/** Whether a deploy in the history of a project mounts a volume. It can block. */
+	boolean mounts(ProjectId project, VolumeDetails volume);
 
 	/** Whether the records at a home are what a transfer from another one has left. */
 	boolean isCopy(ProjectId from, ProjectId to);

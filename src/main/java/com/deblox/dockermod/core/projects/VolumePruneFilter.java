@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.EngineClient;
@@ -32,11 +33,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Prunes this host's volumes, but spares those that tasks need or a change holds, those
- * that a host has set aside at its return, and the old volumes that moves left in the
- * last day. Docker's filters cannot express that, because {@code label!} spares only a
- * volume with all of its labels. So if a prune would reach such a volume, the node
- * removes the others one by one.
+ * Prunes this host's volumes, but spares those of deployed projects, those that tasks
+ * need or a change holds, those that a host has set aside at its return, and the old
+ * volumes that moves left in the last day. Docker's filters cannot express that, because
+ * {@code label!} spares only a volume with all of its labels. So if a prune would reach
+ * such a volume, the node removes the others one by one.
  */
 public final class VolumePruneFilter implements EngineFilter {
 
@@ -44,6 +45,11 @@ public final class VolumePruneFilter implements EngineFilter {
 
 	/** Before this version, each prune also removes named volumes. */
 	private static final ApiVersion ONLY_ANONYMOUS = new ApiVersion(1, 42);
+
+	/**
+	 * From that version on, a prune without {@code all} takes only those with this label.
+	 */
+	private static final String ANONYMOUS = "com.docker.volume.anonymous";
 
 	private final NodeName self;
 
@@ -68,17 +74,19 @@ public final class VolumePruneFilter implements EngineFilter {
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		DockerFilters filters = DockerFilters.of(request);
-		if (!includesNamed(request, filters.remove("all"))) {
-			return next.execute(request);
-		}
+		boolean includesNamed = includesNamed(request, filters.remove("all"));
 		EngineClient client = EngineClient.of(next, request.context(), request::deadline).onRefusal(Refusal.BROKE_OFF);
 		List<String> labels = filters.remove("label");
 		boolean meansOld = labels.stream().anyMatch((label) -> label.split("=", 2)[0].equals(Labels.MOVED));
 		List<VolumeDetails> unused = listUnused(labels, request, client);
-		List<TaskNeeds> tasks = unused.isEmpty() ? List.of() : this.directory.needs((project) -> true);
+		unused.removeIf((volume) -> !includesNamed && !volume.hasLabel(ANONYMOUS));
+		List<TaskNeeds> tasks = (unused.isEmpty() || !includesNamed) ? List.of()
+				: this.directory.needs((project) -> true);
+		Predicate<VolumeDetails> isDeployed = this.directory.deployedVolumes();
 		if (!unused.removeIf((volume) -> (!meansOld && isRecentlyMoved(volume)) || volume.hasLabel(Labels.REPLACED)
 				|| this.holds.isChanging(this.self, volume)
-				|| tasks.stream().anyMatch((task) -> task.needsVolume(volume.name(), volume.owner())))) {
+				|| tasks.stream().anyMatch((task) -> task.needsVolume(volume.name(), volume.owner()))
+				|| isDeployed.test(volume))) {
 			return next.execute(request);
 		}
 		List<String> excluded = filters.remove("label!");

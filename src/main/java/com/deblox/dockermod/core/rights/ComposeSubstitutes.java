@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -12,13 +13,15 @@ import java.util.regex.Pattern;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.MountRequest;
+import com.deblox.dockermod.base.formats.ComposeMount;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Replaces what ordinary compose files ask for, and users may not have: a port of the
@@ -57,6 +60,23 @@ public final class ComposeSubstitutes {
 		}
 		// a port can be there for TCP and for UDP
 		return warnings.stream().distinct().toList();
+	}
+
+	/**
+	 * Returns the volume that a user gets in the place of a mount, if that is a writable
+	 * folder in the folder of the project.
+	 */
+	public static Optional<String> volumeFor(ComposeMount mount, String project, String folder) {
+		return Optional.of(mount.source())
+			.filter((source) -> mount.isBind() && !mount.isReadOnly() && source.startsWith(folder + "/"))
+			.map((source) -> volumeName(project, source.substring(folder.length() + 1)));
+	}
+
+	private static String volumeName(String project, String folder) {
+		String name = folder.replaceAll("[^A-Za-z0-9_.-]", "-");
+		// two folders must not get one volume
+		String mark = name.equals(folder) ? "" : "-" + HexFormat.of().toHexDigits(folder.hashCode());
+		return project + "_folder_" + name + mark;
 	}
 
 	private void replacePort(HostConfig.PortBinding binding, List<String> warnings) {
@@ -130,12 +150,9 @@ public final class ComposeSubstitutes {
 	 * compose down}.
 	 */
 	private static ObjectNode volume(String folder, String target, String project) {
-		String name = folder.replaceAll("[^A-Za-z0-9_.-]", "-");
-		// two folders must not get one volume
-		String mark = name.equals(folder) ? "" : "-" + HexFormat.of().toHexDigits(folder.hashCode());
 		ObjectNode mount = JsonNodeFactory.instance.objectNode()
 			.put("Type", "volume")
-			.put("Source", project + "_folder_" + name + mark)
+			.put("Source", volumeName(project, folder))
 			.put("Target", target);
 		mount.putObject("VolumeOptions").putObject("Labels").put(Labels.PROJECT, project);
 		return mount;

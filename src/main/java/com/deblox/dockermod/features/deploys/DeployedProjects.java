@@ -4,23 +4,30 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.core.projects.TaskNeeds;
+import com.deblox.dockermod.core.rights.ComposeSubstitutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.checks.TaskModels;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
@@ -51,6 +58,11 @@ final class DeployedProjects implements StoredProjects {
 
 	private final Map<ProjectId, Known> known = new ConcurrentHashMap<>();
 
+	/**
+	 * The named volumes of each deploy that compose has read, by its key and its start.
+	 */
+	private final Map<String, Set<String>> volumes = new ConcurrentHashMap<>();
+
 	DeployedProjects(ProjectStore store, DeployHistory history, SecretStore secrets, Supplier<TaskModels> reader) {
 		this.store = store;
 		this.history = history;
@@ -76,6 +88,59 @@ final class DeployedProjects implements StoredProjects {
 						.max(Comparator.comparingLong(Deploy::number))
 						.map(DeployedProjects::describe)
 						.orElse(null)));
+	}
+
+	@Override
+	public boolean mounts(ProjectId project, VolumeDetails volume) {
+		List<Deploy> deploys = this.history.of(project);
+		if (deploys.stream()
+			.flatMap((deploy) -> deploy.described().anonymousVolumes())
+			.anyMatch(volume.name()::equals)) {
+			return true;
+		}
+		// a user's files can name any volume, and must not keep that of another person
+		boolean mayUse = project.projectName().isOfAdministrators() || project.owner().equals(volume.owner())
+				|| volume.owner().startsWith(Caller.GROUP);
+		boolean isOwn = volume.label(Labels.PROJECT).equals(project.name());
+		return mayUse && !FileVolume.isName(volume.name())
+				&& deploys.stream()
+					.filter((deploy) -> isOwn || deploy.files()
+						.values()
+						.stream()
+						.anyMatch((text) -> text.contains("external") || text.contains(volume.name())))
+					.anyMatch((deploy) -> volumesOf(deploy).map((names) -> names.contains(volume.name()))
+						.orElse(isOwn || !DockerFormat.isId(volume.name())));
+	}
+
+	/** Returns nothing if this node cannot read the files of the deploy. */
+	private Optional<Set<String>> volumesOf(Deploy deploy) {
+		Function<Deploy, String> key = (one) -> one.key() + "/" + one.began();
+		Set<String> known = this.volumes.get(key.apply(deploy));
+		if (known != null) {
+			return Optional.of(known);
+		}
+		this.volumes.keySet().retainAll(this.history.all().map(key).collect(Collectors.toSet()));
+		try {
+			ComposeModel all = ComposeRuns.unchecked(() -> this.reader.get()
+				.read(deploy, ProjectStarts.asOwner(deploy.project().owner(), RequestContext.ofNode())));
+			Set<String> names = Stream.concat(Stream.of(all), all.tasks().values().stream())
+				.flatMap((model) -> model.allServices()
+					.flatMap((service) -> volumesOf(deploy.project(), service, model)))
+				.collect(Collectors.toUnmodifiableSet());
+			this.volumes.put(key.apply(deploy), names);
+			return Optional.of(names);
+		}
+		catch (EngineException ex) {
+			logger.warn("A prune spares each volume that {} could use, because this node cannot read its files: {}",
+					deploy.project().projectName().key(), ex.getMessage());
+			return Optional.empty();
+		}
+	}
+
+	private static Stream<String> volumesOf(ProjectId project, ComposeService service, ComposeModel model) {
+		return service.mounts()
+			.flatMap((mount) -> (mount.isVolume() && mount.hasSource()) ? Stream.of(model.volume(mount.source()).name())
+					: ComposeSubstitutes.volumeFor(mount, project.name(), model.folder()).stream());
 	}
 
 	@Override
@@ -118,9 +183,9 @@ final class DeployedProjects implements StoredProjects {
 		Map<String, TaskNeeds> needs = new TreeMap<>();
 		String doubt = "compose cannot read that service";
 		try {
-			ComposeRuns
-				.unchecked(() -> this.reader.get()
-					.readTasks(last, ProjectStarts.asOwner(project.owner(), RequestContext.ofNode())))
+			ComposeRuns.unchecked(
+					() -> this.reader.get().read(last, ProjectStarts.asOwner(project.owner(), RequestContext.ofNode())))
+				.tasks()
 				.forEach((task, model) -> needs.put(task, needsOf(project, task, model)));
 		}
 		catch (EngineException ex) {
@@ -141,11 +206,7 @@ final class DeployedProjects implements StoredProjects {
 
 	private static TaskNeeds needsOf(ProjectId project, String name, ComposeModel model) {
 		ComposeService service = model.service(name);
-		return new TaskNeeds(project, name,
-				service.mounts()
-					.filter((mount) -> mount.isVolume() && mount.hasSource())
-					.map((mount) -> model.volume(mount.source()).name())
-					.collect(Collectors.toUnmodifiableSet()),
+		return new TaskNeeds(project, name, volumesOf(project, service, model).collect(Collectors.toUnmodifiableSet()),
 				Stream
 					.concat(service.networks()
 						.stream()

@@ -32,6 +32,8 @@ class ContainerPruneFilterTests {
 
 	private final TestHolds holds = new TestHolds("a");
 
+	private final ProjectScene scene = new ProjectScene();
+
 	@BeforeEach
 	void containers() {
 		String all = """
@@ -69,6 +71,24 @@ class ContainerPruneFilterTests {
 		assertThat(changes()).containsExactly("POST containers/prune", "POST containers/prune");
 	}
 
+	@Test
+	void pruneSparesOnlyTheReplicasOfDeployedProjects() {
+		String row = """
+				{"Id":"%s","State":"exited","Labels":{"com.docker.compose.project":"%s","com.docker.compose.oneoff":"%s",
+				"com.docker.compose.container-number":"1"%s}}""";
+		String all = List
+			.of(row.formatted("db", "shop", "False", ""), row.formatted("run", "shop", "True", ""),
+					row.formatted("ann", "shop", "False", ",\"dockermod.owner\":\"ann\""),
+					row.formatted("failed", "blog", "False", ""))
+			.toString();
+		this.daemon.answers((request) -> this.daemon.answer(200, all));
+		this.scene.deployTask(new ProjectId("shop", "", "b"));
+		this.scene.failAtFirst(new ProjectId("blog", "", "b"));
+		prune("{}");
+		assertThat(changes()).containsExactly("DELETE containers/run", "DELETE containers/ann",
+				"DELETE containers/failed");
+	}
+
 	private Hold hold(ProjectChange.Kind kind, HoldScope scope) {
 		return this.holds.start("b").holds.take(ProjectChange.of(kind, "1", "ann", List.of(scope)));
 	}
@@ -77,7 +97,8 @@ class ContainerPruneFilterTests {
 		EngineRequest request = EngineRequest.of("POST", DockerPath.of("containers", "prune").with("filters", filters),
 				RequestContext.ofNode(), Deadline.in(Duration.ofSeconds(30)));
 		return JsonMapper.shared()
-			.readTree(new ContainerPruneFilter(SELF, this.holds.holds, Clock.systemUTC()).execute(request, this.daemon)
+			.readTree(new ContainerPruneFilter(SELF, this.scene.directory, this.holds.holds, Clock.systemUTC())
+				.execute(request, this.daemon)
 				.readBody());
 	}
 

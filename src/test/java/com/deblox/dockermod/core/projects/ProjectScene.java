@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
@@ -43,6 +44,9 @@ public final class ProjectScene implements StoredProjects {
 	public final ProjectDirectory directory;
 
 	public final List<TaskNeeds> needs = new ArrayList<>();
+
+	/** The volumes that the deploys mount. */
+	public final Set<String> mounted = new HashSet<>();
 
 	private final ShardedMap<ContainerEntry> containers = IndexFixtures.containers("a");
 
@@ -132,6 +136,11 @@ public final class ProjectScene implements StoredProjects {
 	@Override
 	public Stream<Records> select(Predicate<ProjectName> isWanted) {
 		return this.records.values().stream().filter((one) -> isWanted.test(one.project().projectName()));
+	}
+
+	@Override
+	public boolean mounts(ProjectId project, VolumeDetails volume) {
+		return this.mounted.contains(volume.name());
 	}
 
 	@Override

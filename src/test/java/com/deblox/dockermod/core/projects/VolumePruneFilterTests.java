@@ -104,6 +104,18 @@ class VolumePruneFilterTests {
 		assertThat(changes()).isEmpty();
 	}
 
+	@Test
+	void pruneOfAnonymousVolumesSparesThoseOfADeployAndTakesNoNamedOne() {
+		this.daemon.answers((request) -> this.daemon.answer(200, """
+				{"Volumes":[{"Name":"rows","Driver":"local","Labels":{"com.docker.volume.anonymous":""}},
+				{"Name":"free","Driver":"local","Labels":{"com.docker.volume.anonymous":""}},
+				{"Name":"named","Driver":"local"}]}"""));
+		this.scene.deployTask(new ProjectId("shop", "", "b"));
+		this.scene.mounted.add("rows");
+		prune("", "{}", 25);
+		assertThat(changes()).containsExactly("DELETE volumes/free");
+	}
+
 	private EngineResponse prune(String version, String filters, int hoursAfterMove) {
 		EngineRequest request = EngineRequest.of("POST",
 				DockerPath.parse(version + "/volumes/prune").with("filters", filters), RequestContext.ofNode(),

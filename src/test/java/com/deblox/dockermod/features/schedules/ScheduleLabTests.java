@@ -114,7 +114,7 @@ class ScheduleLabTests extends LabTests {
 
 		shop().run("projects", "remove", "shop");
 		shop().run("secret", "remove", "-p", "shop", "KEY");
-		assertThat(DeployLab.docker("volume", "prune", "-af")).contains("shop_rows");
+		assertThat(DeployLab.docker("volume", "prune", "-af")).doesNotContain("shop_rows");
 		assertThat(Dockermod.run(node1, "run", "-p", "shop", "--dry-run", "mail").err()).contains("has no secret KEY");
 		shop().run("run", "-p", "shop", "--dry-run", "count");
 	}

@@ -49,10 +49,9 @@ public record TaskModels(DraftChecker checker, ProjectFiles files) {
 		return model;
 	}
 
-	/** Loads the model of each task of a deploy that compose can still read. */
-	public Map<String, ComposeModel> readTasks(Deploy deploy, RequestContext context)
-			throws IOException, InterruptedException {
-		return load(deploy.project(), deploy.layout(), deploy.files(), deploy.tasks(), context).model().tasks();
+	/** Loads the model of a deploy, with each task that compose can still read. */
+	public ComposeModel read(Deploy deploy, RequestContext context) throws IOException, InterruptedException {
+		return load(deploy.project(), deploy.layout(), deploy.files(), deploy.tasks(), context).model();
 	}
 
 	/** The second attempt has to guess which variables were secrets, so it comes last. */

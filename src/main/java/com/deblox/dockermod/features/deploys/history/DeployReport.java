@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys.history;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -56,6 +57,14 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 	public DeployReport ended(Map<String, Service> services, Map<String, String> replaced) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, this.logs, replaced,
 				this.failure, this.pulled, this.findings);
+	}
+
+	/** Returns the volumes that the replicas had without a name in the files. */
+	public Stream<String> anonymousVolumes() {
+		return this.services.values()
+			.stream()
+			.flatMap((service) -> service.volumes().values().stream())
+			.flatMap((paths) -> paths.values().stream());
 	}
 
 	DeployReport with(Failure failure) {

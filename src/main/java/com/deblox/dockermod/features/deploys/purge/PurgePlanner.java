@@ -153,9 +153,7 @@ public record PurgePlanner(Nodes nodes, DataHosts hosts, ProjectDirectory direct
 	private Set<String> findAnonymous(List<ProjectId> records) {
 		return records.stream()
 			.flatMap((one) -> this.history.of(one).stream())
-			.flatMap((deploy) -> deploy.described().services().values().stream())
-			.flatMap((service) -> service.volumes().values().stream())
-			.flatMap((paths) -> paths.values().stream())
+			.flatMap((deploy) -> deploy.described().anonymousVolumes())
 			.collect(Collectors.toSet());
 	}
 
