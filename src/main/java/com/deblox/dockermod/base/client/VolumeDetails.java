@@ -1,6 +1,8 @@
 package com.deblox.dockermod.base.client;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +27,11 @@ public record VolumeDetails(JsonNode json) implements DockerObject {
 
 	public JsonNode options() {
 		return this.json.path("Options");
+	}
+
+	public Map<String, String> optionTexts() {
+		return options().propertyStream()
+			.collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asString()));
 	}
 
 	public String option(String name) {

@@ -105,6 +105,16 @@ public final class LostParts {
 		return absentOf(project, home).filter((part) -> !part.missing().isEmpty());
 	}
 
+	/**
+	 * Returns the data that a project still misses, or that somebody has restored or
+	 * given up since a time, in milliseconds since 1970.
+	 */
+	public List<LostPart.Data> lostBy(ProjectName project, NodeName home, long since) {
+		return absentOf(project, home)
+			.flatMap((part) -> part.data().stream().filter((data) -> data.missing() || part.changed() > since))
+			.toList();
+	}
+
 	private Stream<LostPart> absentOf(ProjectName project, NodeName home) {
 		return absent().filter((part) -> part.project().equals(project) && !part.otherHomes().contains(home.value()));
 	}

@@ -71,6 +71,9 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 			boolean hasPulled = this.pulls.pull(run, journal::notePulled);
 			this.taskImages.copy(run);
 			plan = hasPulled ? this.planner.planAgain(run.plan(), run.context()) : run.plan();
+			if (hasPulled) {
+				this.checks.checkPulled(plan, run.context());
+			}
 			journal.announce(plan, this.planner.findNewImages(plan, run.context()));
 			this.placement.createVolumes(plan, run.context());
 			this.placement.reserveAddresses(plan, run.context());

@@ -124,7 +124,7 @@ final class Shop {
 		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
 		this.checks = new DeployChecks(new CallReader(this.requests, this.history, containers), checker, files,
 				containers, images, this.history, deployed, List.of(),
-				new BuildCacheProperties(DataSize.ofGigabytes(1)));
+				new BuildCacheProperties(DataSize.ofGigabytes(1)), mock());
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 		Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -18,6 +19,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.findings.FindingKind;
+import com.deblox.dockermod.core.losses.LostPart;
+import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
@@ -26,7 +29,6 @@ import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
-import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
@@ -49,13 +51,13 @@ import org.jspecify.annotations.Nullable;
 /** Checks a deploy: for its preview, before it changes anything, and after its end. */
 public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
 		DeployImages images, DeployHistory history, DeployedFiles deployed, List<FeatureCheck> ofFeatures,
-		BuildCacheProperties builds) {
+		BuildCacheProperties builds, LostParts losses) {
 
 	public Preview preview(DeployCall call) throws IOException, InterruptedException {
 		DeployRequest request = this.reader.read(call);
 		RequestContext context = call.context();
 		DeployPlan plan = this.checker.load(call.project(), request, context);
-		findFormerVolumes(plan, context);
+		checkStorage(plan, context);
 		askFeatures(plan, context);
 		if (!request.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
@@ -99,7 +101,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	private DeployRun load(ProjectId project, DeployRequest request, RequestContext context, RunOutput progress)
 			throws IOException, InterruptedException {
 		DeployPlan plan = this.checker.load(project, request, context);
-		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context), null);
+		return new DeployRun(plan, context, progress, checkStorage(plan, context), null);
 	}
 
 	/**
@@ -184,12 +186,56 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		return this.checker.concealer(project);
 	}
 
-	/** Finds the anonymous volumes that a rollback needs, and objects to missing ones. */
-	private Map<String, Map<String, String>> findFormerVolumes(DeployPlan plan, RequestContext context) {
-		return this.history.find(plan.project(), plan.request().rollbackTo())
-			.map((earlier) -> AnonymousVolumes.findFormer(earlier, plan,
-					(name) -> this.containers.has("volumes", name, context)))
-			.orElse(Map.of());
+	/**
+	 * Reports the services that would lose their data, and returns the volumes that new
+	 * replicas take along. A restore brings its own data.
+	 */
+	private Map<String, Map<String, String>> checkStorage(DeployPlan plan, RequestContext context) {
+		return (plan.request().origin() == Origin.BACKUP) ? Map.of() : storageCheck(plan, context).run();
+	}
+
+	/**
+	 * Checks a plan again after a pull, whose images can declare other volumes.
+	 * @throws DeployFailure if a service would lose its data, and the client has not
+	 * accepted that
+	 */
+	public void checkPulled(DeployPlan plan, RequestContext context) {
+		if (plan.request().draft().accept().covers(FindingKind.EMPTY_STORAGE)) {
+			return;
+		}
+		Findings findings = new Findings();
+		storageCheck(new DeployPlan(plan.goal(), plan.containers(), plan.images(), plan.steps(), findings), context)
+			.runAfterPull();
+		if (!findings.objections().isEmpty()) {
+			throw new DeployFailure(
+					"A pulled image declares other volumes. " + String.join(" ", findings.objections()));
+		}
+	}
+
+	private StorageCheck storageCheck(DeployPlan plan, RequestContext context) {
+		ProjectId project = plan.project();
+		List<Deploy> deploys = this.history.of(project);
+		List<LostPart.Data> lost = this.losses.lostBy(project.projectName(), project.home(),
+				deploys.isEmpty() ? 0 : deploys.getFirst().began());
+		return new StorageCheck(plan,
+				new ServiceMounts(plan, deploys, (deploy) -> readModel(deploy, context), this.containers, context),
+				new StorageSearch(plan, this.files, this.containers, lost, context),
+				plan.goal().preferringBuilt(this.images.finder(context)),
+				this.history.find(project, plan.request().rollbackTo()).orElse(null));
+	}
+
+	/** Returns nothing if compose no longer accepts the files of a deploy. */
+	private Optional<ComposeModel> readModel(Deploy deploy, RequestContext context) {
+		try {
+			return Optional
+				.of(ComposeRuns.unchecked(() -> new TaskModels(this.checker, this.files).read(deploy, context)));
+		}
+		catch (EngineException ex) {
+			if (ex.errorCode() != ErrorCode.BAD_REQUEST) {
+				throw ex;
+			}
+			return Optional.empty();
+		}
 	}
 
 	private void checkAccepted(DeployRun run) {

@@ -121,7 +121,7 @@ final class HostConflicts {
 		if (!plugin(wanted.driver()).equals(plugin(volume.driver()))) {
 			return "another driver";
 		}
-		if (!ofUser(wanted.options()).equals(ofUser(texts(volume.options())))) {
+		if (!ofUser(wanted.options()).equals(ofUser(volume.optionTexts()))) {
 			return "other driver_opts";
 		}
 		return ofUser(wanted.labels()).equals(ofUser(texts(volume.labels()))) ? "" : "other labels";

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan what its check has found
  * @param context has the rights of its client
- * @param formerVolumes the {@link AnonymousVolumes} that a rollback mounts again
+ * @param formerVolumes the {@link AnonymousVolumes} that new replicas take along
  */
 public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
 		Map<String, Map<String, String>> formerVolumes, @Nullable DeployData data) {

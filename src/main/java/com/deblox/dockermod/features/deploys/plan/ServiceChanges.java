@@ -50,7 +50,7 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 	public DeployReport.Service describe(String name) {
 		return new DeployReport.Service(
 				replicas(name).map((row) -> row.label(Labels.CONFIG_HASH)).findFirst().orElse(""), settings(name),
-				AnonymousVolumes.of(replicas(name)));
+				AnonymousVolumes.of(this.goal.model().service(name), replicas(name)));
 	}
 
 	private Stream<ContainerSummary> replicas(String name) {
@@ -184,10 +184,11 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 		if (this.goal.model().entry("services", name).at("/deploy/mode").asString("").equals("global")) {
 			step = step.withNote("Compose ignores 'mode: global': set deploy.replicas instead.");
 		}
-		List<String> volumes = AnonymousVolumes.leftBy(step, this.goal.model().service(name), replicas(name));
+		List<String> volumes = AnonymousVolumes.leftBy(step, replicas(name));
 		return volumes.isEmpty() ? step
 				: step.withNote("It leaves data behind in the anonymous volume " + String.join(" and ", volumes)
-						+ ", until somebody prunes volumes." + (this.goal.project().owner().isEmpty() ? ""
+						+ ", which a prune removes once no deploy in the history has it."
+						+ (this.goal.project().owner().isEmpty() ? ""
 								: " Only an administrator can then reach that, and no rollback."));
 	}
 

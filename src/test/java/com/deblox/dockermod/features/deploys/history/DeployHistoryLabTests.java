@@ -111,10 +111,11 @@ class DeployHistoryLabTests extends LabTests {
 		try {
 			deploy(file.formatted(""), "--pull=never");
 			DeployLab.docker("exec", "shop-web-1", "touch", "/data/rows");
-			assertThat(deploy(file.formatted("data:"), "--pull=never")).contains("leaves data behind");
+			assertThat(deploy(file.formatted("data:"), "--pull=never", "--accept=empty-storage"))
+				.contains("would get the volume shop_data");
 			DeployLab.docker("commit", "shop-db-1", "shop-rows");
 			assertThat(Dockermod.run(node1, "rollback", "shop").toString()).contains("Back to deploy 1",
-					"no longer see what shop_data has");
+					"had its data at /data in the volume shop_data");
 			assertThat(this.shop.run("rollback", "shop", "--force")).containsPattern("db +keep");
 			assertThat(DeployLab.docker("exec", "shop-web-1", "ls", "/data")).isEqualTo("rows");
 		}
