@@ -72,6 +72,12 @@ record Step(Verb verb, String target, String via, int delay, @Nullable Step over
 		/** Pushes a new version to the project's branch, which it follows from now on. */
 		PUSH,
 
+		/** Renames the project's volume, and follows the remedy of the objection. */
+		RENAME,
+
+		/** Removes the project, prunes, and deploys it again. */
+		REMOVE,
+
 		ROLLBACK, RESTART, TASK,
 
 		/** Its target is empty, {@code try} or {@code hourly}. */

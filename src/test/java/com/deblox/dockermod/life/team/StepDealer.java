@@ -16,7 +16,7 @@ final class StepDealer {
 	/** A verb that stands twice is twice as likely. */
 	private static final List<Verb> DAILY = verbs("""
 			deploy deploy deploy push push push bad bad protect rollback restart restart task backup backup backup
-			restore restore move move drain prune prune purge revoke advice""");
+			restore restore move move drain prune prune rename remove purge revoke advice""");
 
 	private static final List<Verb> FAULTS = verbs("reboot reset upgrade block block cut cut cut die die die");
 
@@ -97,7 +97,7 @@ final class StepDealer {
 	private static List<String> targetsOf(Verb verb) {
 		return switch (verb) {
 			case DEPLOY, PUSH, ROLLBACK, TASK, RESTORE, MOVE -> PROJECTS;
-			case BAD, RESTART -> List.of("site", "site", "notes");
+			case BAD, RESTART, RENAME, REMOVE -> List.of("site", "site", "notes");
 			case PURGE -> List.of("reports", "notes");
 			case BACKUP -> List.of("", "", "try", "hourly");
 			case ADVICE -> List.of("0", "1", "2");

@@ -80,6 +80,8 @@ final class Team {
 				yield deploy(project("site"), node, false, company);
 			}
 			case PUSH -> push(project(step.target()), node, company);
+			case RENAME -> rename(project(step.target()), node, company);
+			case REMOVE -> remove(project(step.target()), node, company);
 			case ROLLBACK -> rollBack(project(step.target()), node, company);
 			case RESTART -> restart(project(step.target()), node, company);
 			case TASK -> runTask(project(step.target()), node);
@@ -103,22 +105,58 @@ final class Team {
 		}
 		int number = this.numbers.incrementAndGet();
 		String version = isBad ? "bad" : "v" + number;
-		Path checkout = this.terminal.folder().resolve(number + "/" + project.name);
-		try {
-			Files.writeString(Files.createDirectories(checkout).resolve("compose.yaml"),
-					project.compose(version, number));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 		boolean canRollBack = isBad && company != Company.HOST && !this.hosts.isOneLost()
 				&& hasOnlyGoodReplicas(project);
-		Dockermod result = this.terminal.run(asOwner(project, node),
-				"deploy --from-checkout --pull missing --max-wait 90 --project-directory " + checkout);
+		Dockermod result = send(project, node, project.compose(version, number), number);
 		assertThat(isBad && result.status() == 0).as("a version that cannot run was deployed").isFalse();
 		assertThat(canRollBack && result.status() == 4).as("the rollback has failed on healthy hosts: " + result)
 			.isFalse();
 		return changedByHand(project, Set.of(version), result, company);
+	}
+
+	private Dockermod send(TeamProject project, LabNode node, String compose, int number) {
+		Path checkout = this.terminal.folder().resolve(number + "/" + project.name);
+		try {
+			Files.writeString(Files.createDirectories(checkout).resolve("compose.yaml"), compose);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return this.terminal.run(asOwner(project, node),
+				"deploy --from-checkout --pull missing --max-wait 90 --project-directory " + checkout);
+	}
+
+	private Dockermod rename(TeamProject project, LabNode node, Company company) {
+		if (!isUndisturbed(project, company)) {
+			return NOTHING;
+		}
+		int number = this.numbers.incrementAndGet();
+		String renamed = project.compose("v" + number, number).replace("['data:", "['rows:");
+		String remedy = "name: " + project.name + "_data";
+		Dockermod refusal = send(project, node, renamed.replace("{data: {}}", "{rows: {}}"), number);
+		assertThat(refusal.status()).as("the status for a renamed volume: " + refusal).isEqualTo(1);
+		Dockermod result = send(project, node, renamed.replace("{data: {}}", "{rows: {" + remedy + "}}"), number);
+		assertThat(result.status() != 0 || refusal.err().contains(remedy)).as("the remedy in " + refusal).isTrue();
+		return changedByHand(project, Set.of("v" + number), result, company);
+	}
+
+	private Dockermod remove(TeamProject project, LabNode node, Company company) {
+		if (!isUndisturbed(project, company)) {
+			return NOTHING;
+		}
+		Dockermod removal = this.terminal.run(node, "projects remove " + project.options());
+		if (removal.status() == 1) {
+			return removal;
+		}
+		prune(node);
+		Dockermod result = deploy(project, node, false, company);
+		assertThat(result.status()).as("the deploy after a removal: " + result).isZero();
+		return result;
+	}
+
+	private boolean isUndisturbed(TeamProject project, Company company) {
+		return company == Company.NONE && project.existence == Existence.YES && !this.hosts.isOneLost()
+				&& this.hosts.withDataOf(project.name).size() == 1;
 	}
 
 	private Dockermod push(TeamProject project, LabNode node, Company company) {
