@@ -1,10 +1,6 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -42,15 +38,6 @@ import tools.jackson.databind.node.ObjectNode;
  * paths become {@link SentSnapshots}.
  */
 final class DeployFiles {
-
-	/** The node adds a file of its own. */
-	private static final int MOST_FILES = 39;
-
-	private static final int MOST_BYTES = 120_000;
-
-	private static final int LONGEST_NAME = 200;
-
-	private static final Pattern PART = Pattern.compile("[\\w.@+][\\w.@+ -]*");
 
 	private static final int PERMISSIONS = 0b111_111_111;
 
@@ -163,10 +150,10 @@ final class DeployFiles {
 	private void addSource(Path file, String name, boolean mayBeOutside) {
 		try {
 			if (this.project.contains(file)) {
-				addText(file, name, this.texts);
+				SentTexts.add(file, name, this.texts);
 			}
 			else if (mayBeOutside) {
-				this.outside.put(name, read(file));
+				this.outside.put(name, SentTexts.read(file));
 			}
 			else {
 				throw new Unsendable("it is outside the project directory " + this.project.directory()
@@ -205,12 +192,12 @@ final class DeployFiles {
 
 	/** Adds a mounted path if its texts say all about it, and fit. */
 	private boolean addTexts(Path path) {
-		LocalTree tree = list(path, MOST_FILES * 4);
+		LocalTree tree = list(path, SentTexts.MOST_FILES * 4);
 		List<LocalTree.Item> files = tree.items()
 			.stream()
 			.filter((item) -> item.entry().type() == Snapshot.Type.FILE)
 			.toList();
-		if (tree.fault() != null || tree.items().size() > MOST_FILES * 4
+		if (tree.fault() != null || tree.items().size() > SentTexts.MOST_FILES * 4
 				|| !tree.items().stream().allMatch((item) -> switch (item.entry().type()) {
 					case FILE -> (item.entry().mode() & ~PERMISSIONS) == 0;
 					case FOLDER -> (item.entry().mode() & SEARCHABLE) == SEARCHABLE
@@ -224,7 +211,7 @@ final class DeployFiles {
 		try {
 			for (LocalTree.Item file : files) {
 				String name = (this.project.nameOf(path) + file.entry().name()).replaceFirst("^\\./", "");
-				addText(file.path(), name, all);
+				SentTexts.add(file.path(), name, all);
 				addMode(file.path(), name, own);
 			}
 		}
@@ -234,21 +221,6 @@ final class DeployFiles {
 		this.texts.putAll(all);
 		this.modes.setAll(own);
 		return true;
-	}
-
-	private static void addText(Path file, String name, Map<String, String> all) throws IOException {
-		if (name.length() > LONGEST_NAME || name.equals(ProjectApplyCommand.OPTIONS)
-				|| !Stream.of(name.split("/", -1)).allMatch(PART.asMatchPredicate())) {
-			throw new Unsendable(
-					"a node does not accept this name for a file that compose reads: use A to Z, digits, spaces, '.', '_' and '-'");
-		}
-		all.put(name, read(file));
-		if (all.size() > MOST_FILES || all.values()
-			.stream()
-			.mapToInt((text) -> text.getBytes(StandardCharsets.UTF_8).length)
-			.sum() > MOST_BYTES) {
-			throw tooLarge();
-		}
 	}
 
 	/** Adds the permissions and the owner of a file, if its file system has them. */
@@ -344,7 +316,7 @@ final class DeployFiles {
 	}
 
 	private boolean hasFiles(Path folder) {
-		return list(folder, MOST_FILES).items()
+		return list(folder, SentTexts.MOST_FILES).items()
 			.stream()
 			.map(LocalTree.Item::entry)
 			.anyMatch((entry) -> entry.type() != Snapshot.Type.FOLDER && !PLACEHOLDER.matcher(entry.name()).matches());
@@ -375,32 +347,6 @@ final class DeployFiles {
 			.sorted()
 			.reduce((all, name) -> all + ", " + name)
 			.map((names) -> "Left out, because a service may write there (:ro on each mount sends a folder): " + names);
-	}
-
-	/** Keeps a byte order mark and the line ends, as a mount does. */
-	private static String read(Path file) throws IOException {
-		if (Files.exists(file) && !Files.isRegularFile(file)) {
-			throw new Unsendable("it is no regular file: save its text in one");
-		}
-		try (InputStream in = Files.newInputStream(file)) {
-			byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-			if (bytes.length > MOST_BYTES) {
-				throw tooLarge();
-			}
-			String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-			if (text.indexOf('\0') >= 0) {
-				throw new CharacterCodingException();
-			}
-			return text;
-		}
-		catch (CharacterCodingException ex) {
-			throw new Unsendable("it is no text in UTF-8: save it with this encoding");
-		}
-	}
-
-	private static Unsendable tooLarge() {
-		return new Unsendable("compose can read " + MOST_FILES + " files with " + MOST_BYTES
-				+ " bytes for a deploy: split the project");
 	}
 
 }

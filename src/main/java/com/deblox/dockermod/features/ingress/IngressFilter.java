@@ -35,8 +35,9 @@ import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.settings.IngressProperties;
 import com.deblox.dockermod.features.ingress.sites.Replica;
 import com.deblox.dockermod.features.ingress.store.IngressStore;
-import org.springframework.beans.factory.ObjectProvider;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.ObjectProvider;
 
 /**
  * Answers other nodes with the access log of this host and its part of the
@@ -131,7 +132,7 @@ public final class IngressFilter implements EngineFilter {
 		return Optional.ofNullable(this.store.report(this.nodes.self()))
 			.stream()
 			.flatMap((report) -> report.replicas().stream())
-			.filter((replica) -> replica.canServe() && !replica.isRetired())
+			.filter((replica) -> replica.canServe() && !replica.retires())
 			.map(Replica::id)
 			.distinct()
 			.flatMap((id) -> Stream.ofNullable(this.daemon.find(id)))

@@ -75,18 +75,20 @@ class LostNodesTests {
 	@Test
 	void recordLossesWhenAnotherVersionWroteTheRecordWritesTheTime() {
 		SerializationService service = ((HazelcastInstanceProxy) node.hazelcast).getSerializationService();
-		GenericRecordBuilder older = GenericRecordBuilder.compact("dockermod.node")
-			.setString("name", "older")
+		GenericRecordBuilder newer = GenericRecordBuilder.compact("dockermod.node")
+			.setString("name", "newer")
 			.setString("member", UUID.randomUUID().toString())
 			.setString("since", Instant.EPOCH.toString())
 			.setArrayOfString("labels", new String[0])
-			.setInt64("trackingInterval", 0);
-		List.of("address", "lostSince", "engineId", "dockermodVersion", "trackedLast", "page")
-			.forEach((field) -> older.setString(field, null));
-		List.of("engineUp", "tracked", "leaving").forEach((field) -> older.setBoolean(field, false));
-		node.hazelcast.getMap("nodes").set("older", service.toData(older.build()));
-		await().until(() -> node.sees("older", NodeState.LOST));
-		awaitLoss(new NodeName("older"));
+			.setString("ofALaterVersion", "any");
+		List.of("trackingInterval", "listTime", "diskFree", "diskTotal").forEach((field) -> newer.setInt64(field, 0));
+		List.of("address", "lostSince", "engineId", "identity", "dockermodVersion", "trackedLast", "page", "diskUsage",
+				"diskFullSince")
+			.forEach((field) -> newer.setString(field, null));
+		List.of("engineUp", "tracked", "leaving").forEach((field) -> newer.setBoolean(field, false));
+		node.hazelcast.getMap("nodes").set("newer", service.toData(newer.build()));
+		await().until(() -> node.sees("newer", NodeState.LOST));
+		awaitLoss(new NodeName("newer"));
 	}
 
 	@Test

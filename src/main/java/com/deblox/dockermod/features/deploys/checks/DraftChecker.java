@@ -185,8 +185,7 @@ public final class DraftChecker {
 				plan.findings());
 		new MissingData(this.files, project, plan).report(request, context);
 		new FolderChecks(this.files).report(plan, context);
-		new UndeliveredFiles(this.files, plan)
-			.report(this.planner.history().of(project).stream().findFirst().orElse(null), context);
+		new UndeliveredFiles(this.files, plan).report(this.planner.lastDeploy(project), context);
 		if (request.isRestart()) {
 			this.planner.checkRestart(plan, context);
 		}

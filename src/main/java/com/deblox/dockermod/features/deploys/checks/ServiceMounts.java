@@ -32,8 +32,8 @@ import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Reads the {@link Storage} of a project's services: from their containers, from the
- * history if those are gone, and from a model. Each instance serves one check.
+ * Reads the {@link MountedStorage} of a project's services: from their containers, from
+ * the history if those are gone, and from a model. Each instance serves one check.
  */
 final class ServiceMounts {
 
@@ -101,7 +101,7 @@ final class ServiceMounts {
 		boolean isExpected = isDeployed || this.plan.request().rollbackTo() != null
 				|| (!this.context.caller().isAdmin() && !anonymousOf(newest, service).isEmpty());
 		Evidence evidence = (isExpected && !newest.tasks().contains(service)) ? Evidence.DEPLOY : Evidence.FILES;
-		Map<String, Storage> shared = replicas.values()
+		Map<String, MountedStorage> shared = replicas.values()
 			.stream()
 			.findFirst()
 			.map(Replica::mounts)
@@ -112,10 +112,10 @@ final class ServiceMounts {
 			.map((one) -> anonymousOf(one, service))
 			.orElse(Map.of());
 		anonymous.forEach((number, paths) -> {
-			Map<String, Storage> mounts = new TreeMap<>(shared);
+			Map<String, MountedStorage> mounts = new TreeMap<>(shared);
 			mounts.values()
 				.removeIf((storage) -> this.plan.containers().containsKey(service) && storage.isAnonymousVolume());
-			paths.forEach((path, name) -> mounts.put(path, Storage.volume(name, "", Map.of(), true)));
+			paths.forEach((path, name) -> mounts.put(path, MountedStorage.volume(name, "", Map.of(), true)));
 			replicas.putIfAbsent(number, new Replica(service, number, mounts, evidence));
 		});
 		return replicas.isEmpty() ? List.of(new Replica(service, "1", shared, evidence))
@@ -134,7 +134,7 @@ final class ServiceMounts {
 		return names;
 	}
 
-	private Map<String, Storage> read(Deploy deploy, String service) {
+	private Map<String, MountedStorage> read(Deploy deploy, String service) {
 		Optional<ComposeModel> model = this.models.computeIfAbsent(deploy.number(),
 				(number) -> (deploy.files().equals(this.plan.goal().files())
 						&& deploy.layout().equals(this.plan.layout())) ? Optional.of(this.plan.model())
@@ -157,41 +157,43 @@ final class ServiceMounts {
 							.collect(Collectors.toMap((mount) -> UnixPaths.clean(mount.target()), MountRequest::subpath,
 									(one, other) -> one))
 						: Map.of();
-		Map<String, Storage> mounts = new TreeMap<>();
+		Map<String, MountedStorage> mounts = new TreeMap<>();
 		row.mounts().forEach((mount) -> mounts.put(mount.destination(), of(mount, subpaths)));
 		boolean isAtHome = ProjectContainers.nodeOf(row).equals(this.plan.project().home());
 		return new Replica(service, row.label(Labels.NUMBER), mounts,
 				isAtHome ? Evidence.CONTAINER : Evidence.CONTAINER_ELSEWHERE);
 	}
 
-	private Storage of(MountPoint mount, Map<String, String> subpaths) {
+	private MountedStorage of(MountPoint mount, Map<String, String> subpaths) {
 		if (mount.isVolume()) {
-			return Storage.volume(mount.name(), subpaths.getOrDefault(mount.destination(), ""),
+			return MountedStorage.volume(mount.name(), subpaths.getOrDefault(mount.destination(), ""),
 					optionsOf(mount.name()).orElse(Map.of()), mount.isWritable());
 		}
-		return mount.isBind() ? Storage.folder(mount.source(), mount.isWritable()) : Storage.NONE;
+		return mount.isBind() ? MountedStorage.folder(mount.source(), mount.isWritable()) : MountedStorage.NONE;
 	}
 
 	/** Returns what the files mount into a service, by its paths. */
-	Map<String, Storage> of(ComposeModel project, String service) {
+	Map<String, MountedStorage> of(ComposeModel project, String service) {
 		ComposeModel model = project.tasks().getOrDefault(service, project);
-		Map<String, Storage> mounts = new TreeMap<>();
-		model.service(service).tmpfsPaths().forEach((path) -> mounts.put(path, Storage.NONE));
+		Map<String, MountedStorage> mounts = new TreeMap<>();
+		model.service(service).tmpfsPaths().forEach((path) -> mounts.put(path, MountedStorage.NONE));
 		model.service(service).mounts().forEach((mount) -> mounts.put(mount.destination(), of(mount, model)));
 		return mounts;
 	}
 
-	private Storage of(ComposeMount mount, ComposeModel model) {
+	private MountedStorage of(ComposeMount mount, ComposeModel model) {
 		Optional<String> substitute = ComposeSubstitutes.volumeFor(mount, this.plan.project().name(), model.folder());
 		if (substitute.isPresent() && !this.plan.project().owner().isEmpty()) {
-			return Storage.volume(substitute.get(), "", Map.of(), true);
+			return MountedStorage.volume(substitute.get(), "", Map.of(), true);
 		}
 		if (!mount.isVolume()) {
-			return mount.isBind() ? Storage.folder(mount.source(), !mount.isReadOnly()) : Storage.NONE;
+			return mount.isBind() ? MountedStorage.folder(mount.source(), !mount.isReadOnly()) : MountedStorage.NONE;
 		}
 		ComposeVolume volume = model.volume(mount.source());
-		return mount.hasSource() ? Storage.volume(volume.name(), mount.subpath(),
-				optionsOf(volume.name()).orElseGet(volume::options), !mount.isReadOnly()) : Storage.ANONYMOUS;
+		return mount.hasSource()
+				? MountedStorage.volume(volume.name(), mount.subpath(),
+						optionsOf(volume.name()).orElseGet(volume::options), !mount.isReadOnly())
+				: MountedStorage.ANONYMOUS;
 	}
 
 	/** Docker never changes the options of a volume that exists. */
@@ -204,7 +206,7 @@ final class ServiceMounts {
 	}
 
 	/** The mounts that one replica had. */
-	record Replica(String service, String number, Map<String, Storage> mounts, Evidence evidence) {
+	record Replica(String service, String number, Map<String, MountedStorage> mounts, Evidence evidence) {
 
 		boolean hasContainer() {
 			return this.evidence == Evidence.CONTAINER || this.evidence == Evidence.CONTAINER_ELSEWHERE;

@@ -1,14 +1,14 @@
 package com.deblox.dockermod.features.deploys.checks;
 
+import com.deblox.dockermod.features.deploys.checks.MountedStorage.Kind;
 import com.deblox.dockermod.features.deploys.checks.ServiceMounts.Replica;
-import com.deblox.dockermod.features.deploys.checks.Storage.Kind;
 
 /**
  * What a path had, and what it will have.
  *
  * @param service the service that will have it, which is another one after a rename
  */
-record StorageChange(Replica replica, String service, String path, Storage before, Storage after) {
+record StorageChange(Replica replica, String service, String path, MountedStorage before, MountedStorage after) {
 
 	String explainChange() {
 		String name = "'name: " + this.before.source() + "'";

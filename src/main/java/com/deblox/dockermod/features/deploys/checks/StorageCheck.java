@@ -16,9 +16,9 @@ import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.checks.MountedStorage.Kind;
 import com.deblox.dockermod.features.deploys.checks.ServiceMounts.Evidence;
 import com.deblox.dockermod.features.deploys.checks.ServiceMounts.Replica;
-import com.deblox.dockermod.features.deploys.checks.Storage.Kind;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
@@ -99,7 +99,7 @@ final class StorageCheck {
 	private void compare(Replica replica) {
 		String service = replica.service();
 		boolean stays = replica.hasContainer() && !this.plan.replaced().contains(service);
-		Map<String, Storage> wanted = stays ? replica.mounts() : wanted(service, replica);
+		Map<String, MountedStorage> wanted = stays ? replica.mounts() : wanted(service, replica);
 		ComposeService settings = this.plan.model().service(service);
 		boolean isSurplus = isSurplus(replica);
 		Set<String> paths = new TreeSet<>(replica.mounts().keySet());
@@ -110,8 +110,8 @@ final class StorageCheck {
 			}
 		});
 		for (String path : paths) {
-			Storage before = Storage.at(path, replica.mounts());
-			Storage after = Storage.at(path, wanted);
+			MountedStorage before = MountedStorage.at(path, replica.mounts());
+			MountedStorage after = MountedStorage.at(path, wanted);
 			boolean isBorrowed = settings.has("volumes_from") && !wanted.containsKey(path);
 			boolean isOfReplica = before.isAnonymousVolume() || after.kind() == Kind.ANONYMOUS;
 			if (before.holdsData() && !isBorrowed && !(isOfReplica && isSurplus)) {
@@ -136,10 +136,10 @@ final class StorageCheck {
 		replica.mounts().forEach((path, before) -> {
 			List<StorageChange> heirs = new ArrayList<>();
 			for (String service : before.holdsData() ? added : List.<String>of()) {
-				Map<String, Storage> wanted = withImage(service, Set.of());
-				if (wanted.getOrDefault(path, Storage.NONE).isWritable()
+				Map<String, MountedStorage> wanted = withImage(service, Set.of());
+				if (wanted.getOrDefault(path, MountedStorage.NONE).isWritable()
 						|| wanted.values().stream().anyMatch((one) -> one.holdsData() && one.showsSameFiles(before))) {
-					heirs.add(new StorageChange(replica, service, path, before, Storage.at(path, wanted)));
+					heirs.add(new StorageChange(replica, service, path, before, MountedStorage.at(path, wanted)));
 				}
 			}
 			this.changes.addAll(heirs.stream()
@@ -151,7 +151,7 @@ final class StorageCheck {
 	}
 
 	/** Returns the mounts of a replica's successor, and chooses its anonymous volumes. */
-	private Map<String, Storage> wanted(String service, Replica replica) {
+	private Map<String, MountedStorage> wanted(String service, Replica replica) {
 		Map<String, String> ofTarget = (this.target == null) ? Map.of()
 				: ServiceMounts.anonymousOf(this.target, service).getOrDefault(replica.number(), Map.of());
 		Set<String> known = new TreeSet<>(ofTarget.keySet());
@@ -160,7 +160,7 @@ final class StorageCheck {
 				known.add(path);
 			}
 		});
-		Map<String, Storage> wanted = withImage(service, known);
+		Map<String, MountedStorage> wanted = withImage(service, known);
 		wanted.replaceAll((path, storage) -> (storage.kind() != Kind.ANONYMOUS) ? storage
 				: choose(replica, path, ofTarget.get(path)).orElse(storage));
 		return wanted;
@@ -170,8 +170,8 @@ final class StorageCheck {
 	 * Adds the volumes that the image declares to the mounts of the files.
 	 * @param known their paths, for as long as no host has that image
 	 */
-	private Map<String, Storage> withImage(String service, Set<String> known) {
-		Map<String, Storage> wanted = new TreeMap<>(this.mounts.of(this.plan.model(), service));
+	private Map<String, MountedStorage> withImage(String service, Set<String> known) {
+		Map<String, MountedStorage> wanted = new TreeMap<>(this.mounts.of(this.plan.model(), service));
 		if (this.plan.model().tasks().containsKey(service)) {
 			// the anonymous volumes of a task end with its run
 			wanted.values().removeIf((storage) -> storage.kind() == Kind.ANONYMOUS);
@@ -179,7 +179,7 @@ final class StorageCheck {
 		}
 		ImageDetails image = this.images.apply(this.plan.model().imageOf(service));
 		(image.isMissing() ? known : image.volumePaths())
-			.forEach((path) -> wanted.putIfAbsent(UnixPaths.clean(path), Storage.ANONYMOUS));
+			.forEach((path) -> wanted.putIfAbsent(UnixPaths.clean(path), MountedStorage.ANONYMOUS));
 		return wanted;
 	}
 
@@ -187,14 +187,14 @@ final class StorageCheck {
 	 * As with compose, a replica keeps the volume that it has at a path. Only a rollback
 	 * returns from other storage to the anonymous volume of its deploy.
 	 */
-	private Optional<Storage> choose(Replica replica, String path, @Nullable String ofTarget) {
-		Storage had = replica.mounts().getOrDefault(path, Storage.NONE);
-		Optional<Storage> earlier = Optional.ofNullable(ofTarget)
-			.map((name) -> Storage.volume(name, "", Map.of(), true))
+	private Optional<MountedStorage> choose(Replica replica, String path, @Nullable String ofTarget) {
+		MountedStorage had = replica.mounts().getOrDefault(path, MountedStorage.NONE);
+		Optional<MountedStorage> earlier = Optional.ofNullable(ofTarget)
+			.map((name) -> MountedStorage.volume(name, "", Map.of(), true))
 			.filter((volume) -> !volume.showsSameFiles(had) && this.search.exists(volume));
-		Optional<Storage> own = Optional.of(had)
+		Optional<MountedStorage> own = Optional.of(had)
 			.filter((volume) -> volume.kind() == Kind.VOLUME)
-			.map((volume) -> new Storage(Kind.VOLUME, volume.source(), "", volume.device(), true))
+			.map((volume) -> new MountedStorage(Kind.VOLUME, volume.source(), "", volume.device(), true))
 			.filter((volume) -> replica.hasContainer() || this.search.hasVolume(volume.source()));
 		if (own.isPresent() && had.isAnonymousVolume()) {
 			earlier.ifPresent((volume) -> this.plan.findings()
@@ -204,7 +204,7 @@ final class StorageCheck {
 				return own;
 			}
 		}
-		Optional<Storage> chosen = had.isAnonymousVolume() ? own.or(() -> earlier) : earlier.or(() -> own);
+		Optional<MountedStorage> chosen = had.isAnonymousVolume() ? own.or(() -> earlier) : earlier.or(() -> own);
 		chosen.ifPresent((volume) -> this.takenAlong
 			.computeIfAbsent(replica.service() + "/" + replica.number(), (key) -> new HashMap<>())
 			.put(path, volume.source()));
@@ -215,8 +215,8 @@ final class StorageCheck {
 		if (isOfSentFile(change) || isLostWithHost(change)) {
 			return;
 		}
-		Storage before = change.before();
-		Storage after = change.after();
+		MountedStorage before = change.before();
+		MountedStorage after = change.after();
 		String loss = change.explainLoss(this.plan.project().node());
 		boolean mayBeGone = mayBeGone(change);
 		if (before.showsSameFiles(after)) {
@@ -246,7 +246,7 @@ final class StorageCheck {
 
 	/** A container keeps its volumes, but not its folders. */
 	private boolean mayBeGone(StorageChange change) {
-		Storage before = change.before();
+		MountedStorage before = change.before();
 		Evidence evidence = change.replica().evidence();
 		return evidence == Evidence.DEPLOY || (evidence == Evidence.CONTAINER && before.kind() == Kind.FOLDER
 				&& (!before.showsSameFiles(change.after()) || this.search.isInProject(before)));

@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.losses.LostPart;
-import com.deblox.dockermod.features.deploys.checks.Storage.Kind;
+import com.deblox.dockermod.features.deploys.checks.MountedStorage.Kind;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 
 /**
- * Asks the daemons whether some {@link Storage} exists. Only administrators may look at
- * the folders of a host, and only on the home. Each instance serves one check.
+ * Asks the daemons whether some {@link MountedStorage} exists. Only administrators may
+ * look at the folders of a host, and only on the home. Each instance serves one check.
  */
 final class StorageSearch {
 
@@ -48,17 +48,19 @@ final class StorageSearch {
 	}
 
 	/** Announces questions, so that one helper container can look for several folders. */
-	void expect(Stream<Storage> storages) {
-		storages.filter((storage) -> storage.kind() == Kind.FOLDER).map(Storage::source).forEach(this.expected::add);
+	void expect(Stream<MountedStorage> storages) {
+		storages.filter((storage) -> storage.kind() == Kind.FOLDER)
+			.map(MountedStorage::source)
+			.forEach(this.expected::add);
 	}
 
 	/** Whether a storage is there, or may be where this node cannot look. */
-	boolean exists(Storage storage) {
+	boolean exists(MountedStorage storage) {
 		return isFound(storage) || !storage.device().isEmpty() || isSent(storage)
 				|| (storage.kind() == Kind.FOLDER && !seesFolders());
 	}
 
-	boolean isFound(Storage storage) {
+	boolean isFound(MountedStorage storage) {
 		return (storage.kind() == Kind.VOLUME) ? hasVolume(storage.source())
 				: storage.kind() == Kind.FOLDER && seesFolders() && hasFolder(storage.source());
 	}
@@ -67,7 +69,7 @@ final class StorageSearch {
 	 * Whether it was lost with a host. No deploy starts without it, until an
 	 * administrator has given it up.
 	 */
-	boolean isLostWithHost(String service, Storage storage) {
+	boolean isLostWithHost(String service, MountedStorage storage) {
 		return this.lost.stream()
 			.anyMatch(
 					(data) -> data.source().isEmpty() ? storage.isAnonymousVolume() && data.services().contains(service)
@@ -99,25 +101,25 @@ final class StorageSearch {
 		return this.folders.getOrDefault(path, false);
 	}
 
-	boolean isInProject(Storage storage) {
+	boolean isInProject(MountedStorage storage) {
 		return storage.kind() == Kind.FOLDER && storage.source().startsWith(this.plan.layout().folder() + "/");
 	}
 
 	/** Whether this deploy brings a mounted file or folder along. */
-	boolean isSent(Storage storage) {
+	boolean isSent(MountedStorage storage) {
 		String folder = this.plan.layout().folder();
 		return isAmong(storage, folder, this.plan.request().draft().files())
 				|| isAmong(storage, folder, this.plan.request().options().snapshots());
 	}
 
 	/** Whether a mount is one of the project's text files, such as a configuration. */
-	boolean isText(Storage storage) {
+	boolean isText(MountedStorage storage) {
 		StoredProject stored = this.files.stored(this.plan.project());
 		return isAmong(storage, this.plan.layout().folder(), this.plan.request().draft().files())
 				|| (stored != null && isAmong(storage, stored.layout().folder(), stored.files()));
 	}
 
-	private static boolean isAmong(Storage storage, String folder, Map<String, ?> sent) {
+	private static boolean isAmong(MountedStorage storage, String folder, Map<String, ?> sent) {
 		return storage.kind() == Kind.FOLDER && sent.containsKey(UnixPaths.relativize(folder, storage.source()));
 	}
 

@@ -28,6 +28,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.history.FormerFiles;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.filesnapshots.SnapshotId;
@@ -58,9 +59,9 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 		.withZone(ZoneOffset.UTC);
 
 	/** Reads what {@link #save} would replace, for the journal. */
-	public Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
+	public FormerFiles describe(DeployPlan plan, RequestContext context) {
 		if (plan.request().origin() == Origin.BACKUP) {
-			return new Deploy.FormerFiles(false, this.store.find(plan.project()), Map.of());
+			return new FormerFiles(false, this.store.find(plan.project()), Map.of());
 		}
 		FolderChange change = plan.request().change(plan.model());
 		boolean writes = plan.request().savesInFolder() && this.files.isHome(plan.project());
@@ -74,7 +75,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 				.toList();
 			change = change.withHost(this.files.readOnHost(plan.layout().folder(), mounted, context));
 		}
-		return new Deploy.FormerFiles(isApply, isApply ? null : this.store.find(plan.project()),
+		return new FormerFiles(isApply, isApply ? null : this.store.find(plan.project()),
 				writes ? change.replacedTexts() : Map.of());
 	}
 
@@ -150,7 +151,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 		if (journal.files() == null && journal.node() != null) {
 			return true;
 		}
-		Deploy.FormerFiles former = Objects.requireNonNullElse(journal.files(), Deploy.FormerFiles.UNKNOWN);
+		FormerFiles former = Objects.requireNonNullElse(journal.files(), FormerFiles.UNKNOWN);
 		if (!former.applied() && this.history.lastNumber(deploy.project()) == deploy.number()) {
 			this.store.revert(deploy.project(), deploy.files(), former.stored());
 		}
@@ -170,7 +171,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 		return true;
 	}
 
-	private FailedChange describeFailure(Deploy deploy, Deploy.FormerFiles former, List<ContainerDetails> old,
+	private FailedChange describeFailure(Deploy deploy, FormerFiles former, List<ContainerDetails> old,
 			List<ContainerDetails> all) {
 		Map<String, String> last = filesBefore(deploy);
 		ProjectTree failed = ProjectTree.of(deploy.files());
@@ -234,7 +235,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 	 * new files.
 	 */
 	private boolean hasReadNewFiles(Deploy deploy, ContainerDetails container) {
-		Deploy.FormerFiles former = Objects.requireNonNull(deploy.journal()).files();
+		FormerFiles former = Objects.requireNonNull(deploy.journal()).files();
 		return former != null && this.files.isHome(deploy.project())
 				&& (deploy.versions()
 					.getOrDefault(container.label(Labels.SERVICE), Map.of())

@@ -19,7 +19,6 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
-import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -314,27 +313,6 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 		public String retiredName(String name) {
 			return TemporaryName.retired(name, this.id);
-		}
-
-	}
-
-	/**
-	 * The files before a deploy.
-	 *
-	 * @param applied whether the cluster keeps the new files also after a failure,
-	 * because the web UI still shows them, and offers the former ones
-	 * @param stored what the cluster had, or {@code null}
-	 * @param onHost the texts that the deploy replaces in the folder on the host
-	 */
-	public record FormerFiles(boolean applied, @Nullable StoredProject stored, Map<String, String> onHost) {
-
-		/** Stands in for the entry that a journal without a node lacks. */
-		public static final FormerFiles UNKNOWN = new FormerFiles(true, null, Map.of());
-
-		/** Leaves out the texts, which can hold secrets. */
-		@Override
-		public String toString() {
-			return "FormerFiles" + this.onHost.keySet();
 		}
 
 	}

@@ -21,6 +21,7 @@ import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
+import com.deblox.dockermod.features.deploys.history.FormerFiles;
 import com.deblox.dockermod.features.deploys.plan.ComposePlan;
 import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
@@ -37,7 +38,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		DeployImages images, DeployPlanner planner) {
 
 	/** Prepares the journal of a run, and writes nothing yet. */
-	public JournalWriter writerFor(DeployRun run, Deploy.FormerFiles former, @Nullable String author) {
+	public JournalWriter writerFor(DeployRun run, FormerFiles former, @Nullable String author) {
 		Caller caller = run.context().caller();
 		Goal goal = run.plan().goal();
 		Long rollbackTo = run.request().rollbackTo();

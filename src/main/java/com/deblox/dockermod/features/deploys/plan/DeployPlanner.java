@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.projects.Dependency;
@@ -30,6 +29,7 @@ import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how each service of a project changes, beyond what {@link ComposePlan} tells:
@@ -41,6 +41,11 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 	private static final String AT_ONCE = "It has downtime, and no rollback, because a network of the project changes. "
 			+ "To avoid that, give the changed network another name.";
 
+	/** Returns the last deploy of a project that has succeeded. */
+	public @Nullable Deploy lastDeploy(ProjectId project) {
+		return this.history.of(project).stream().findFirst().orElse(null);
+	}
+
 	/** Finds the part of the plan that a pull cannot change. */
 	public Goal goal(ProjectId project, DeployRequest request, ComposeModel model, Map<String, String> hashes,
 			Map<String, List<ContainerSummary>> existing, WaitingServices waiting, RequestContext context) {
@@ -49,7 +54,7 @@ public record DeployPlanner(NetworkChanges networks, ProjectContainers container
 		if (request.isFromFolder()) {
 			files.keySet().removeIf(model::mayWrite);
 		}
-		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
+		Deploy last = lastDeploy(project);
 		Map<String, Map<String, String>> versions = new TreeMap<>();
 		Map<String, String> replaced = (last != null) ? Map.of() : request.change(model).replacedTexts();
 		Set<String> outdated = new HashSet<>();

@@ -172,15 +172,7 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 			step = causes.isEmpty() ? step
 					: step.because(causes).withNote("It has no container, and its next run gets this version.");
 		}
-		if (step.is(DeployStep.Action.RECREATE) && this.goal.request().rollbackTo() == null
-				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
-			step = step.withNote("It gets an image again that a rollback has withdrawn.");
-		}
-		if (step.containers() > 0 && this.goal.keptImages().containsKey(name)
-				&& !List.of("", imageIdOf(name)).contains(this.imageIds.apply(step.image()))) {
-			step = step.withNote("It keeps its image for the sake of its data, although " + step.image()
-					+ " means another version by now. To change that, deploy with --pull always.");
-		}
+		step = explainImage(step);
 		if (this.goal.model().entry("services", name).at("/deploy/mode").asString("").equals("global")) {
 			step = step.withNote("Compose ignores 'mode: global': set deploy.replicas instead.");
 		}
@@ -190,6 +182,21 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 						+ ", which a prune removes once no deploy in the history has it."
 						+ (this.goal.project().owner().isEmpty() ? ""
 								: " Only an administrator can then reach that, and no rollback."));
+	}
+
+	private DeployStep explainImage(DeployStep planned) {
+		String name = planned.service();
+		DeployStep step = planned;
+		if (step.is(DeployStep.Action.RECREATE) && this.goal.request().rollbackTo() == null
+				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
+			step = step.withNote("It gets an image again that a rollback has withdrawn.");
+		}
+		if (step.containers() > 0 && this.goal.keptImages().containsKey(name)
+				&& !List.of("", imageIdOf(name)).contains(this.imageIds.apply(step.image()))) {
+			step = step.withNote("It keeps its image for the sake of its data, although " + step.image()
+					+ " means another version by now. To change that, deploy with --pull always.");
+		}
+		return step;
 	}
 
 	/** No container shows the former version of a task, so only the history can. */

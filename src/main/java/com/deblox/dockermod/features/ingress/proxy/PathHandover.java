@@ -31,7 +31,7 @@ final class PathHandover {
 	}
 
 	private boolean isInTransit(Site site, Predicate<Replica> works) {
-		return site.replicas().stream().allMatch(Replica::isRetired)
+		return site.replicas().stream().allMatch(Replica::retires)
 				|| (!this.routed.contains(site.address()) && site.replicas().stream().noneMatch(works));
 	}
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public record Replica(String id, String node, String owner, String project, Stri
 		return (this.options != null) ? this.options.scheme() : ProtocolProbe.HTTP;
 	}
 
+	@JsonIgnore
 	public boolean isSticky() {
 		return this.options != null && this.options.sticky();
 	}
@@ -50,7 +52,7 @@ public record Replica(String id, String node, String owner, String project, Stri
 		return this.owner.equals(other.owner) && this.project.equals(other.project);
 	}
 
-	public boolean isRetired() {
+	public boolean retires() {
 		return Boolean.TRUE.equals(this.retired);
 	}
 
@@ -89,6 +91,7 @@ public record Replica(String id, String node, String owner, String project, Stri
 		return scheme() + "://" + target();
 	}
 
+	@JsonIgnore
 	public boolean isInOverlay() {
 		return this.endpoint != null && !this.endpoint.overlay().isEmpty();
 	}

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.server.web.BadRequests;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
  * A domain with a path prefix. Neither can have a character that means something in a
@@ -102,6 +103,7 @@ public record SiteAddress(String domain, String path) {
 		}
 	}
 
+	@JsonIgnore
 	public boolean isWildcard() {
 		return isWildcard(this.domain);
 	}

@@ -15,34 +15,34 @@ import com.deblox.dockermod.features.projectfiles.FileVolumes;
  * @param subpath the part of a volume, or an empty string
  * @param device where a volume keeps its data outside Docker, or an empty string
  */
-record Storage(Kind kind, String source, String subpath, String device, boolean isWritable) {
+record MountedStorage(Kind kind, String source, String subpath, String device, boolean isWritable) {
 
-	static final Storage NONE = new Storage(Kind.NONE, "", "", "", false);
+	static final MountedStorage NONE = new MountedStorage(Kind.NONE, "", "", "", false);
 
-	static final Storage ANONYMOUS = new Storage(Kind.ANONYMOUS, "", "", "", true);
+	static final MountedStorage ANONYMOUS = new MountedStorage(Kind.ANONYMOUS, "", "", "", true);
 
-	static Storage folder(String source, boolean isWritable) {
+	static MountedStorage folder(String source, boolean isWritable) {
 		String path = UnixPaths.clean(source);
-		return new Storage(Kind.FOLDER, path, "", "", isWritable && !HostPaths.isOfHost(path));
+		return new MountedStorage(Kind.FOLDER, path, "", "", isWritable && !HostPaths.isOfHost(path));
 	}
 
-	static Storage volume(String name, String subpath, Map<String, String> options, boolean isWritable) {
+	static MountedStorage volume(String name, String subpath, Map<String, String> options, boolean isWritable) {
 		if (FileVolume.isName(name) || name.endsWith("_" + FileVolumes.WRITTEN)) {
-			return new Storage(Kind.FILES, "", "", "", false);
+			return new MountedStorage(Kind.FILES, "", "", "", false);
 		}
 		if ("tmpfs".equals(options.get("type"))) {
 			return NONE;
 		}
 		String device = options.getOrDefault("device", "");
 		String flags = options.getOrDefault("o", "");
-		return new Storage(Kind.VOLUME, name, UnixPaths.clean(subpath),
+		return new MountedStorage(Kind.VOLUME, name, UnixPaths.clean(subpath),
 				(device.isEmpty() || flags.contains("bind")) ? device : flags + " " + device, isWritable);
 	}
 
 	/** Finds what some mounts, by their paths, show at a path. */
-	static Storage at(String path, Map<String, Storage> mounts) {
+	static MountedStorage at(String path, Map<String, MountedStorage> mounts) {
 		for (String above = path; above.length() > 1; above = UnixPaths.parent(above)) {
-			Storage mounted = mounts.get(above);
+			MountedStorage mounted = mounts.get(above);
 			if (mounted != null) {
 				return mounted.below(path.substring(above.length()));
 			}
@@ -50,11 +50,11 @@ record Storage(Kind kind, String source, String subpath, String device, boolean 
 		return NONE;
 	}
 
-	private Storage below(String rest) {
+	private MountedStorage below(String rest) {
 		return switch (this.kind) {
-			case FOLDER -> new Storage(this.kind, UnixPaths.clean(this.source + rest), "", "", this.isWritable);
-			case VOLUME -> new Storage(this.kind, this.source, UnixPaths.clean("./" + this.subpath + rest), this.device,
-					this.isWritable);
+			case FOLDER -> new MountedStorage(this.kind, UnixPaths.clean(this.source + rest), "", "", this.isWritable);
+			case VOLUME -> new MountedStorage(this.kind, this.source, UnixPaths.clean("./" + this.subpath + rest),
+					this.device, this.isWritable);
 			default -> this;
 		};
 	}
@@ -68,7 +68,7 @@ record Storage(Kind kind, String source, String subpath, String device, boolean 
 		return this.kind == Kind.VOLUME && DockerFormat.isId(this.source);
 	}
 
-	boolean showsSameFiles(Storage other) {
+	boolean showsSameFiles(MountedStorage other) {
 		return location().equals(other.location());
 	}
 
