@@ -4,8 +4,8 @@ sql() { mariadb -uroot -NBe "$1"; }
 # Some images, such as linuxserver's, give the password only to the root of other hosts.
 if ! sql 'DO 0' 2>/dev/null && (unset MYSQL_PWD && sql 'DO 0' 2>/dev/null); then unset MYSQL_PWD; fi
 data=$(sql 'SELECT @@datadir') ||
-  fail "root cannot sign in: set MARIADB_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD_FILE to its present password, or remove the label and use --stop"
-[ "$data" = "$1/" ] || fail "the server has its data in $data: write mariadb:$data in the label"
+  fail "root cannot sign in: set MARIADB_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD_FILE to its present password, or the label dockermod.backup to stop"
+[ "$data" = "$1/" ] || fail "the server has its data in $data: write mariadb:$data in the label dockermod.backup"
 outside=$(sql "SELECT variable_value FROM information_schema.global_variables WHERE variable_value NOT IN ('', '.', './', @@datadir)
   AND concat(variable_value, '/') != @@datadir
   AND variable_name IN ('innodb_data_home_dir', 'innodb_log_group_home_dir', 'innodb_undo_directory', 'aria_log_dir_path')")
@@ -23,6 +23,7 @@ mkdir -m 700 "$copy" || fail "set TMPDIR to a folder with room for a copy of the
 size=$(du -sk "$1" 2>/dev/null | cut -f 1) || true
 [ $(($(stat -f -c '%a * %S' "$copy") / 1024)) -gt $((size + size / 10)) ] ||
   fail "${copy%/*} has no room for a copy of $((size / 1024)) MiB: free some space, or set TMPDIR to another folder"
+[ -z "${probe-}" ] || { command -v mariadb-backup >/dev/null || fail "the image has no mariadb-backup"; exit; }
 
 mariadb-backup --backup --user=root --datadir="$1" --target-dir="$copy" >&2
 # The tool shares the server's memory limit, and would fill a buffer of 100 MiB. A small one only makes it slower.

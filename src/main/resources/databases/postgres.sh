@@ -13,9 +13,12 @@ PGHOST=$(sed -n 5p "$1/postmaster.pid")
 [ ! -r "${POSTGRES_PASSWORD_FILE-}" ] || POSTGRES_PASSWORD=$(cat "$POSTGRES_PASSWORD_FILE")
 export PGPORT PGHOST="${PGHOST:-localhost}" PGUSER="${POSTGRES_USER:-postgres}" PGPASSWORD="${POSTGRES_PASSWORD:-${PGPASSWORD-}}"
 
+copy='pg_basebackup -w -D - -Ft -X fetch -c fast >&3'
+# The copy needs a second connection beside that of the slot.
+[ -z "${probe-}" ] || copy='pg_basebackup --version >/dev/null && psql -Xqw -o /dev/null -d replication=true -c IDENTIFY_SYSTEM'
 # The slot keeps a busy server from recycling the log that the copy needs. It ends with psql.
 exec 3>&1
 status=$(psql -Xqw -v ON_ERROR_STOP=1 -o /dev/null -d replication=true \
   -c "CREATE_REPLICATION_SLOT dockermod_$$ TEMPORARY PHYSICAL RESERVE_WAL" \
-  -c '\! pg_basebackup -w -D - -Ft -X fetch -c fast >&3; echo $?')
+  -c "\\! $copy; echo \$?")
 exit "${status:-1}"

@@ -115,7 +115,7 @@
       <p>These containers can write to the data: <strong>{writers.join(', ')}</strong></p>
       <label class="choice"><input type="radio" name="mode" value="stop" bind:group={mode} /> Stop them for the backup, and start them again</label>
       <label class="choice"><input type="radio" name="mode" value="live" bind:group={mode} /> Keep them running, which can corrupt the copy of a database</label>
-      {#if dumped.length === 0}<p class="soft">A database with the label <code>dockermod.backup</code> is saved while it runs.</p>{/if}
+      {#if dumped.length === 0}<p class="soft">A database of an official image, or with the label <code>dockermod.backup</code>, is saved while it runs.</p>{/if}
     {/if}
     {#if received !== undefined}<p class="bar"><progress aria-label="Backup"></progress> {bytes(received)} received</p>{/if}
   {/if}

@@ -241,6 +241,11 @@ public record BackupManifest(ObjectNode json) {
 		addAll("dumps", List.of(dump));
 	}
 
+	/** Returns the containers whose dump or copy has failed. */
+	public List<String> failedDatabases() {
+		return texts(this.json, "failedDatabases");
+	}
+
 	/** Notes a container whose dump or consistent copy has failed. */
 	public void addFailedDatabase(String container) {
 		array("failedDatabases").add(container);

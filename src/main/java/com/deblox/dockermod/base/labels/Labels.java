@@ -126,6 +126,9 @@ public final class Labels {
 	/** The value of that label for files that may be copied while their service runs. */
 	public static final String BACKUP_LIVE = "live";
 
+	/** The value of that label for a database that is copied only while it is stopped. */
+	public static final String BACKUP_STOP = "stop";
+
 	/** The paths of the mounts that each backup leaves out, separated by commas. */
 	public static final String BACKUP_LEAVE = "dockermod.backup.leave";
 

@@ -47,7 +47,7 @@ import tools.jackson.databind.JsonNode;
 				"2:wrong usage", "3:no node answered, or the archive broke off",
 				"4:the archive lacks some data, a container did not start again, or some backups of --all failed: standard error names it" },
 		footer = { "",
-				"If running containers write to the data, you must choose --stop or --live. A container with the label dockermod.backup or dockermod.backup.dump keeps running, and the archive has a consistent copy of its database. With --output, "
+				"If running containers write to the data, you must choose --stop or --live. The official images of PostgreSQL, MariaDB, MySQL, Redis and Valkey keep running, as does a database with the label dockermod.backup or dockermod.backup.dump, and the archive has a consistent copy of its database. With --output, "
 						+ "the command never replaces a file. The new file has the mode 600, and gets its name only "
 						+ "when the archive is complete.",
 				"", ProjectNames.RULE })

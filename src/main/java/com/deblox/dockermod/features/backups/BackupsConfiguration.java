@@ -6,6 +6,7 @@ import java.time.Duration;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
+import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.databases.OpenDatabaseCheck;
 import com.deblox.dockermod.features.backups.databases.ServerMounts;
 import com.deblox.dockermod.features.backups.images.BackupImages;
@@ -51,7 +52,7 @@ import org.springframework.context.annotation.Import;
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
 		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, NightlyStopCheck.class,
-		StaleProxies.class })
+		StaleProxies.class, Fallbacks.class })
 class BackupsConfiguration {
 
 	@Bean

@@ -104,6 +104,15 @@ public final class HelperCommand extends ProducedStream {
 	 */
 	public HelperCommand(DataHost host, String container, boolean hasInput, List<String> arguments,
 			@Nullable String title) {
+		this(host, container, hasInput, arguments, title, List.of());
+	}
+
+	/**
+	 * Starts a command with further variables, which Docker's events do not show.
+	 * @param variables each as {@code NAME=VALUE}
+	 */
+	public HelperCommand(DataHost host, String container, boolean hasInput, List<String> arguments,
+			@Nullable String title, List<String> variables) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode()
 			.put("AttachStdin", hasInput)
 			.put("AttachStdout", true)
@@ -112,10 +121,11 @@ public final class HelperCommand extends ProducedStream {
 		if (title == null) {
 			// the script goes into a variable, because Docker's events show the whole
 			// command line
-			spec.putArray("Env").add("SCRIPT=" + SCRIPT);
+			spec.withArrayProperty("Env").add("SCRIPT=" + SCRIPT);
 			words.add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy");
 		}
 		arguments.forEach(words::add);
+		variables.forEach((variable) -> spec.withArrayProperty("Env").add(variable));
 		this.host = host;
 		this.title = title;
 		this.writesFolders = List.of("receive", "unpack", "fill", "deliver").contains(arguments.getFirst());

@@ -146,6 +146,16 @@ class NightlyRunTests {
 	}
 
 	@Test
+	void failedCopyIsRepeatedOnlyIfItsNodeThenStopsTheDatabase() {
+		this.cluster.fields.putArray("failedDatabases").add("shop-db-1").add("wiki-db-1");
+		this.cluster.incomplete.addAll(List.of("shop", "wiki"));
+		this.cluster.unlabelled.add("shop");
+		after("save shop", () -> this.cluster.incomplete.remove("shop"));
+		assertThat(this.host.run(4, "backups run")).contains("shop is repeated with a stop", "1 of 2");
+		assertThat(this.cluster.steps).containsExactly("save shop", "save shop", "confirm shop", "save wiki");
+	}
+
+	@Test
 	void projectThatStaysBusyFailsAfterTheWait() {
 		this.cluster.changing.add("shop");
 		this.cluster.refused.add("shop");

@@ -332,7 +332,7 @@ class BackupJournalsTests {
 			MoveSelection selection = MoveSelection.ofBackup(self(),
 					new MoveOrder("project", "shop", null, null, null, List.of(), false));
 			return new BackupPlan(selection, List.of(), FolderSelector.ofBackup(selection, null), DiskSurvey.EMPTY,
-					List.of(), List.of(), List.of(), List.of(), List.of());
+					List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 		}
 
 		byte[] backUp(BackupPlan plan) {

@@ -66,7 +66,7 @@ class ReleasedBackupsTests {
 					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
 			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection, null),
-					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of(), List.of())
+					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of(), List.of(), List.of())
 				.manifest(new NodeName("node1"))
 				.json();
 			// the release reads each format up to the one that is written today

@@ -145,6 +145,29 @@ public final class BackupSeries {
 	}
 
 	private void save(BackupSubject subject, boolean dryRun) {
+		List<String> failed = saveOnce(subject, dryRun);
+		if (this.destination.waits() && !failed.isEmpty() && stopsAny(subject, failed)) {
+			this.output.say("The backup of " + subject.fullName() + " is repeated with a stop.");
+			saveOnce(subject, dryRun);
+		}
+	}
+
+	/** After the copy of a database without a label has failed, its node plans a stop. */
+	private boolean stopsAny(BackupSubject subject, List<String> containers) {
+		try {
+			return plan(subject.toOrder()).path("nodes")
+				.valueStream()
+				.flatMap((node) -> CliJson.texts(node, "stopped").stream())
+				.anyMatch(containers::contains);
+		}
+		catch (CommandException ex) {
+			this.output.error(subject.fullName() + ": " + ex.getMessage());
+			return false;
+		}
+	}
+
+	/** Returns the containers whose dump or copy has failed. */
+	private List<String> saveOnce(BackupSubject subject, boolean dryRun) {
 		if (!dryRun) {
 			this.destination.checkOpen();
 		}
@@ -163,10 +186,12 @@ public final class BackupSeries {
 				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
 			}
 			this.results.put(subject, new Row(result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()), file));
+			return archive.manifest().failedDatabases();
 		}
 		catch (CommandException ex) {
 			this.output.error(name + ": " + ex.getMessage());
 			this.results.putIfAbsent(subject, new Row(FAILED, Listing.NONE, Listing.NONE));
+			return List.of();
 		}
 	}
 

@@ -31,7 +31,7 @@ record NightlyStops(NightlyClient client, BackupOutput output) {
 			this.output.say(stopped.isEmpty() ? "The setup has found no container that stops for the backup."
 					: "These containers stop each night while their data is saved: " + String.join(", ", stopped)
 							+ ". To avoid that, set the label " + Labels.BACKUP
-							+ " to live for files such as uploads, or to postgres, mariadb, mysql or sqlite:PATH for a database.");
+							+ " to live for files such as uploads, or to postgres, mariadb, mysql, redis or sqlite:PATH for a database.");
 		}
 		catch (CommandException ex) {
 			this.output.warning("It is not known which containers stop for the backup. " + ex.getMessage());
@@ -42,6 +42,7 @@ record NightlyStops(NightlyClient client, BackupOutput output) {
 		try {
 			JsonNode preview = this.client.previewStops(subject);
 			CliJson.texts(preview, "errors").forEach((error) -> this.output.warning(subject.fullName() + ": " + error));
+			CliJson.texts(preview, "notes").forEach((note) -> this.output.warning(subject.fullName() + ": " + note));
 			return preview.path("nodes").valueStream().flatMap((node) -> CliJson.texts(node, "stopped").stream());
 		}
 		catch (CommandException ex) {

@@ -55,7 +55,7 @@ public final class BackupLabelCheck implements FeatureCheck {
 	}
 
 	private static boolean namesDatabase(ComposeService service) {
-		return has(service, Labels.BACKUP) && !service.label(Labels.BACKUP).strip().equals(Labels.BACKUP_LIVE);
+		return Database.namesOne(service.label(Labels.BACKUP));
 	}
 
 	private static boolean has(ComposeService service, String label) {

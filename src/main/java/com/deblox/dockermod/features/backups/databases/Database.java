@@ -19,7 +19,8 @@ import org.springframework.core.io.ClassPathResource;
 
 /**
  * The database that the label {@value Labels#BACKUP} names, as in {@code postgres} or
- * {@code sqlite:/data/app.db}.
+ * {@code sqlite:/data/app.db}, or that a container without a label runs from one of the
+ * {@link OfficialImages}.
  *
  * @param paths a server's data directory, or SQLite's files
  */
@@ -27,8 +28,21 @@ public record Database(Kind kind, List<String> paths) {
 
 	public static Optional<Database> of(ContainerDetails container, DataHost host) {
 		String label = BackupLabels.read(Labels.BACKUP, container, host);
-		return (label.isEmpty() || label.equals(Labels.BACKUP_LIVE)) ? Optional.empty()
-				: Optional.of(parse(label, container));
+		return namesOne(label) ? Optional.of(parse(label, container)) : recognize(container, host);
+	}
+
+	/** Whether a value of {@value Labels#BACKUP} is meant to name a database. */
+	static boolean namesOne(String label) {
+		return !List.of("", Labels.BACKUP_LIVE, Labels.BACKUP_STOP).contains(label.strip());
+	}
+
+	/** Finds the server of a container whose labels do not say how to save it. */
+	static Optional<Database> recognize(ContainerDetails container, DataHost host) {
+		return OfficialImages.kindOf(container, () -> host.client().findImageOf(container))
+			.filter((kind) -> Stream.of(Labels.BACKUP, Labels.DUMP)
+				.allMatch((label) -> BackupLabels.read(label, container, host).isEmpty()))
+			.map((kind) -> new Database(kind, usualPaths(kind, container)))
+			.filter((database) -> database.paths().size() == 1);
 	}
 
 	/** Returns one of a dump's labels, or else what {@value Labels#BACKUP} stands for. */
@@ -63,12 +77,9 @@ public record Database(Kind kind, List<String> paths) {
 		Kind kind = Stream.of(Kind.values())
 			.filter((one) -> one.word().equals(parts[0]))
 			.findFirst()
-			.orElseThrow(() -> DataHost.refusal(wrong + ": write postgres, mariadb, mysql, sqlite:PATH or live"));
-		List<String> paths = (parts.length > 1) ? UnixPaths.split(parts[1]) : switch (kind) {
-			case POSTGRES -> DatabasePaths.variable(container.config(), DatabasePaths.PGDATA).toList();
-			case MARIADB, MYSQL -> List.of("/var/lib/mysql");
-			case SQLITE -> List.of();
-		};
+			.orElseThrow(() -> DataHost
+				.refusal(wrong + ": write postgres, mariadb, mysql, redis, valkey, sqlite:PATH, live or stop"));
+		List<String> paths = (parts.length > 1) ? UnixPaths.split(parts[1]) : usualPaths(kind, container);
 		if (paths.isEmpty() || (paths.size() > 1 && kind != Kind.SQLITE)) {
 			throw DataHost
 				.refusal(wrong + ": name the database's path in the container, as in " + kind.word() + ":/data/db");
@@ -76,12 +87,41 @@ public record Database(Kind kind, List<String> paths) {
 		return new Database(kind, paths);
 	}
 
+	private static List<String> usualPaths(Kind kind, ContainerDetails container) {
+		return switch (kind) {
+			case POSTGRES -> DatabasePaths.variable(container.config(), DatabasePaths.PGDATA).toList();
+			case MARIADB, MYSQL -> List.of("/var/lib/mysql");
+			case REDIS, VALKEY -> List.of(ServerMounts.folderOfRedis(container));
+			case SQLITE -> List.of();
+		};
+	}
+
 	/** Returns the line that prints a server's files or dump in its container. */
 	String saveCommand() {
+		return "probe=\n" + command();
+	}
+
+	/** Returns the line that only checks whether {@link #saveCommand} can work. */
+	String probeCommand() {
+		return "probe=1\n" + command();
+	}
+
+	/** Returns the variables for both lines. They can have a password. */
+	List<String> variablesFor(ContainerDetails container) {
+		return !isRedis() ? List.of() : List.of("DOCKERMOD_ARGUMENTS="
+				+ String.join(" ", ServerArguments.of(container.config(), OfficialImages.REDIS).orElse(List.of())));
+	}
+
+	boolean isRedis() {
+		return this.kind == Kind.REDIS || this.kind == Kind.VALKEY;
+	}
+
+	private String command() {
 		return "set -- " + DumpCommands.quote(this.paths.getFirst()) + "\n" + switch (this.kind) {
 			case POSTGRES -> script("server", "postgres");
 			case MARIADB -> script("server", "root-password", "mariadb");
 			case MYSQL -> script("server", "root-password", "mysql-dump");
+			case REDIS, VALKEY -> script("server", "redis");
 			case SQLITE -> throw new IllegalStateException("A helper copies SQLite's files");
 		};
 	}
@@ -118,7 +158,7 @@ public record Database(Kind kind, List<String> paths) {
 	/** The words of the label. */
 	enum Kind {
 
-		POSTGRES, MARIADB, MYSQL, SQLITE;
+		POSTGRES, MARIADB, MYSQL, REDIS, VALKEY, SQLITE;
 
 		String word() {
 			return name().toLowerCase(Locale.ROOT);

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
@@ -18,34 +17,37 @@ import com.deblox.dockermod.features.moves.MountReport;
  * open files, so a restore needs no load.
  *
  * @param place a server's data directory, or one of SQLite's files
- * @param log the folder of PostgreSQL's log if that is elsewhere. The copy has the log in
- * its data directory
+ * @param open what the copy replaces: that place, with the folder of PostgreSQL's log if
+ * that is elsewhere, or only some files in the folder of Redis
  */
 public record DatabaseCopy(ContainerDetails container, Database database, DumpPlan.Replaced place,
-		List<DumpPlan.Replaced> log) {
+		List<DumpPlan.Replaced> open) {
 
 	/**
 	 * Plans the copies of a container.
+	 * @param files the names in the data directory that a copy replaces, or none for all
 	 * @param left the paths of the host that the backup leaves out
 	 */
-	public static Stream<DatabaseCopy> of(ContainerDetails container, DataHost self, List<MountReport> reports,
-			List<String> left) {
-		Database database = DumpPlan.canRunIn(container) ? Database.of(container, self).orElse(null) : null;
-		if (database == null || database.isDumped()) {
-			return Stream.empty();
-		}
-		if (!BackupLabels.read(Labels.DUMP, container, self).isEmpty()) {
-			throw DataHost.refusal(container.name() + " has the labels " + Labels.BACKUP + " and " + Labels.DUMP
-					+ ": remove one of them");
-		}
+	static List<DatabaseCopy> of(ContainerDetails container, Database database, List<String> files, DataHost self,
+			List<MountReport> reports, List<String> left) {
 		if (database.kind() != Database.Kind.SQLITE) {
 			DumpPlan.checkEnded(container, commandOf(database, container), self);
 		}
 		List<DumpPlan.Replaced> log = locate(container, DatabasePaths.variable(container.config(), DatabasePaths.WAL)
 			.filter((path) -> database.kind() == Database.Kind.POSTGRES), reports).toList();
+		return locateSaved(container, database, reports, left).stream()
+			.map((place) -> new DatabaseCopy(container, database, place,
+					files.isEmpty() ? Stream.concat(Stream.of(place), log.stream()).toList()
+							: files.stream().map(place::resolve).toList()))
+			.toList();
+	}
+
+	/** Finds the paths of a database that the backup has. */
+	static List<DumpPlan.Replaced> locateSaved(ContainerDetails container, Database database, List<MountReport> reports,
+			List<String> left) {
 		return locate(container, database.paths().stream(), reports)
 			.filter((place) -> !UnixPaths.isIn(Objects.toString(MovedFolder.pathOfTree(place.tree()), ""), left))
-			.map((place) -> new DatabaseCopy(container, database, place, log));
+			.toList();
 	}
 
 	private static String commandOf(Database database, ContainerDetails container) {
@@ -62,12 +64,19 @@ public record DatabaseCopy(ContainerDetails container, Database database, DumpPl
 	}
 
 	public Stream<DumpPlan.Replaced> replaced() {
-		return Stream.concat(Stream.of(this.place), this.log.stream());
+		return this.open.stream();
 	}
 
 	public MountReport explain(MountReport report) {
 		return (report.container().equals(this.container.name()) && report.path().equals(this.place.mount()))
 				? report.with(null, this.database.kind().word()) : report;
+	}
+
+	/**
+	 * Tells copies apart. Several servers of Redis can keep their files in one folder.
+	 */
+	public String source() {
+		return this.place.tree() + (this.database.isRedis() ? " " + this.container.id() : "");
 	}
 
 	public String title() {
@@ -84,7 +93,8 @@ public record DatabaseCopy(ContainerDetails container, Database database, DumpPl
 		helper.open(tree, "direct").text();
 		if (this.database.kind() != Database.Kind.SQLITE) {
 			return new HelperCommand(helper.host(), this.container.id(), false,
-					DumpCommands.words(commandOf(this.database, this.container)), title());
+					DumpCommands.words(commandOf(this.database, this.container)), title(),
+					this.database.variablesFor(this.container));
 		}
 		// Few images have sqlite3. Even a reader writes to the index of the journal.
 		HelperContainer.Mount mount = mounts.stream()

@@ -41,8 +41,8 @@ public record DumpPlan(ContainerDetails container, String command, List<Replaced
 	 * @param reports the mounts of all containers of the backup
 	 * @return {@code null} if the backup takes the container's files
 	 */
-	public static @Nullable DumpPlan of(ContainerDetails container, DataHost self, List<MountReport> reports) {
-		String command = canRunIn(container) ? Database.commandOf(Labels.DUMP, container, self) : "";
+	static @Nullable DumpPlan of(ContainerDetails container, DataHost self, List<MountReport> reports) {
+		String command = Database.commandOf(Labels.DUMP, container, self);
 		if (command.isEmpty()) {
 			return null;
 		}
@@ -175,6 +175,10 @@ public record DumpPlan(ContainerDetails container, String command, List<Replaced
 	 * @param tree its path in the archive
 	 */
 	public record Replaced(String path, String mount, String tree) {
+
+		Replaced resolve(String name) {
+			return new Replaced(this.path + "/" + name, this.mount, this.tree + "/" + name);
+		}
 
 		/** Returns the argument with which {@code copy.sh} leaves it out. */
 		public String argument() {

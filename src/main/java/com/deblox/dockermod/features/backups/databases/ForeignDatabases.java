@@ -15,8 +15,8 @@ import com.deblox.dockermod.features.moves.MoveSelection;
 
 /**
  * Finds the volumes and folders that a project mounts, and in which another project keeps
- * a database with a backup label. That project's backup has a consistent copy, while this
- * one would stop the database, or copy its open files.
+ * a {@link Database} or one with a dump. That project's backup has a consistent copy,
+ * while this one would stop the database, or copy its open files.
  */
 public record ForeignDatabases(MoveSelection selection, DataHost self) {
 

@@ -71,13 +71,17 @@ public final class ServerMounts implements DatabaseMounts {
 				&& !(runsDefault && wordsOf(image.config()).stream().anyMatch(REDIS.asMatchPredicate()))) {
 			return List.of();
 		}
+		return List.of(folderOfRedis(container));
+	}
+
+	static String folderOfRedis(ContainerDetails container) {
 		String folder = UnixPaths.clean("/" + container.config().path("WorkingDir").asString(""));
-		return List.of(words.stream()
+		return wordsOf(container.config()).stream()
 			.dropWhile((word) -> !word.equals("--dir"))
 			.skip(1)
 			.findFirst()
 			.map((dir) -> UnixPaths.resolve(folder, dir))
-			.orElse(folder));
+			.orElse(folder);
 	}
 
 	static List<String> wordsOf(JsonNode config) {

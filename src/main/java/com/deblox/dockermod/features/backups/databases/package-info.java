@@ -1,6 +1,6 @@
 /**
- * Reads the labels that name a database, and knows the commands that save and load it
- * while it runs.
+ * Finds a database by its labels or its image, and knows the commands that save and load
+ * it while it runs.
  */
 @NullMarked
 package com.deblox.dockermod.features.backups.databases;

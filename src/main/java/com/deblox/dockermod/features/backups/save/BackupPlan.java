@@ -17,7 +17,6 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -30,7 +29,9 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.features.backups.databases.BackupLabels;
 import com.deblox.dockermod.features.backups.databases.DatabaseCopy;
+import com.deblox.dockermod.features.backups.databases.DatabasePlans;
 import com.deblox.dockermod.features.backups.databases.DumpPlan;
+import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.databases.ForeignDatabases;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
@@ -60,15 +61,16 @@ import org.jspecify.annotations.Nullable;
  * @param reports each mount of each container
  * @param dumps the containers that print their data, and keep running
  * @param copies the databases whose files are copied while they run
- * @param unsaved the ids of the containers whose labels the backup cannot follow. They
- * keep running
+ * @param unsaved the ids of the containers that keep running even without a dump or a
+ * copy, such as those whose labels the backup cannot follow
+ * @param notes why some databases cannot be saved while they run
  */
 public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSelector choice, DiskSurvey survey,
 		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps, List<DatabaseCopy> copies,
-		List<String> unsaved) {
+		List<String> unsaved, List<String> notes) {
 
 	static BackupPlan of(DataHost self, MoveOrder order, Projects projects, ProjectCatalog files,
-			ProjectDirectory directory) {
+			ProjectDirectory directory, Fallbacks fallbacks) {
 		List<String> errors = new ArrayList<>();
 		MoveSelection all = MoveSelection.ofBackup(self, order).checkFound(self, directory);
 		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> BackupLabels.read(Labels.BACKUP_LEAVE, one, self),
@@ -84,31 +86,17 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 				volumes(selection)
 					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
 				choice, errors::add);
-		List<String> refused = new ArrayList<>();
-		List<DumpPlan> dumps = new ArrayList<>();
-		List<DatabaseCopy> copies = new ArrayList<>();
-		for (ContainerDetails one : all.containers()
-			.stream()
-			.sorted(Comparator.comparing(DockerObject::name))
-			.toList()) {
-			try {
-				List<DatabaseCopy> own = DatabaseCopy.of(one, self, reports, choice.left()).toList();
-				Stream.ofNullable(DumpPlan.of(one, self, reports)).forEach(dumps::add);
-				copies.addAll(own);
-			}
-			catch (EngineException ex) {
-				if (ex.errorCode() != ErrorCode.CONFLICT) {
-					throw ex;
-				}
-				errors.add(describeUnsaved(one, ex.getMessage()));
-				refused.add(one.id());
-			}
-		}
+		DatabasePlans databases = new DatabasePlans(self, reports, choice.left(), fallbacks);
+		all.containers().stream().sorted(Comparator.comparing(DockerObject::name)).forEach(databases::add);
+		databases.refused().forEach((one, reason) -> errors.add(describeUnsaved(one, reason)));
+		List<DumpPlan> dumps = databases.dumps();
+		List<DatabaseCopy> copies = databases.copies();
 		List<MountReport> explained = new ArrayList<>(reports);
 		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
 		copies.forEach((copy) -> explained.replaceAll(copy::explain));
 		explained.addAll(left.reports());
-		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps, copies, refused);
+		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps, copies, databases.running(),
+				databases.notes());
 	}
 
 	private static String describeUnsaved(ContainerDetails database, String reason) {
@@ -124,7 +112,8 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		failures.forEach((container, reason) -> all.add(describeUnsaved(container, reason)));
 		return new BackupPlan(this.selection, this.folders, this.choice, this.survey, all, this.reports,
 				this.dumps.stream().filter((one) -> !failures.containsKey(one.container())).toList(),
-				this.copies.stream().filter((one) -> !failures.containsKey(one.container())).toList(), this.unsaved);
+				this.copies.stream().filter((one) -> !failures.containsKey(one.container())).toList(), this.unsaved,
+				this.notes);
 	}
 
 	static EngineException isEmpty(String subject, List<String> errors) {
@@ -216,7 +205,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		return new BackupPlan(this.selection, this.folders, this.choice, this.survey,
 				Stream.concat(this.errors.stream(), writers(self).findOpenDatabases(replaced(), toStop).stream())
 					.toList(),
-				this.reports, this.dumps, this.copies, this.unsaved);
+				this.reports, this.dumps, this.copies, this.unsaved, this.notes);
 	}
 
 	/** Returns what a backup holds: the subject's project, and what it stops. */
@@ -294,7 +283,7 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 						.noneMatch((report) -> UnixPaths.isIn(report.source(), List.of(left))))
 					.toList(),
 				images.describe(this.selection.containers()),
-				(project != null) ? project.without(this.selection.order().leave()) : null, holds);
+				(project != null) ? project.without(this.selection.order().leave()) : null, holds, this.notes);
 	}
 
 	/**
@@ -312,10 +301,13 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 	 * @param containers its containers
 	 * @param project its compose files, if this node knows any
 	 * @param holds what the backup holds on this host
+	 * @param notes why some databases cannot be saved while they run. An older node sends
+	 * none
 	 */
 	public record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
 			List<String> stopped, List<MountReport> mounts, Map<String, String> staying, List<String> unmatched,
-			List<SavedContainer> containers, @Nullable SavedProject project, List<HoldScope> holds) {
+			List<SavedContainer> containers, @Nullable SavedProject project, List<HoldScope> holds,
+			@Nullable List<String> notes) {
 
 		/**
 		 * The key of a folder that the containers only read, so any host's copy will do.

@@ -3,6 +3,8 @@ package com.deblox.dockermod.features.backups.save;
 import java.util.List;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.HoldScopes;
@@ -10,6 +12,7 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
+import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
@@ -19,11 +22,11 @@ import com.deblox.dockermod.features.moves.MoveOrder;
 
 /** Plans this host's part of a backup, and changes nothing. */
 public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog catalog, ProjectDirectory directory,
-		Holds holds, HoldScopes scopes, PlacementProperties placement, BackupImages images) {
+		Holds holds, HoldScopes scopes, PlacementProperties placement, BackupImages images, Fallbacks fallbacks) {
 
 	public BackupPlan plan(MoveOrder order) {
 		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, this.projects, this.catalog,
-				this.directory);
+				this.directory, this.fallbacks);
 	}
 
 	/**
@@ -32,7 +35,7 @@ public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog c
 	 */
 	public BackupPlan.Summary summarize(BackupPlan plan, BackupMode mode, RequestContext context) {
 		DataHost host = this.hosts.self(RequestContext.ofNode());
-		List<ContainerDetails> toStop = plan.toStop(host, mode);
+		List<ContainerDetails> toStop = findStopped(plan, mode, host);
 		List<HoldScope> held = (mode == BackupMode.STOP) ? plan.scopes(this.scopes, toStop) : List.of();
 		this.holds.checkFree(ProjectChange.of(ProjectChange.Kind.BACKUP, context, held));
 		if (!plan.dumps().isEmpty()) {
@@ -42,6 +45,17 @@ public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog c
 		}
 		return plan.stopping(toStop, host)
 			.summary(host, this.placement::isShared, this.images, this.catalog, toStop, held);
+	}
+
+	/** Lets a refusal say why a database needs a stop. */
+	private static List<ContainerDetails> findStopped(BackupPlan plan, BackupMode mode, DataHost host) {
+		try {
+			return plan.toStop(host, mode);
+		}
+		catch (EngineException ex) {
+			throw (plan.notes().isEmpty() || ex.errorCode() != ErrorCode.CONFLICT) ? ex
+					: DataHost.refusal(String.join(" ", plan.notes()) + " " + ex.getMessage());
+		}
 	}
 
 }

@@ -19,6 +19,7 @@ import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.StaleProxies;
 import com.deblox.dockermod.features.backups.journal.StoppedContainers;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds, HoldScopes scopes,
 		BackupJournals journals, SecretStore secrets, BackupProperties properties, StaleProxies proxies,
-		ProjectCatalog catalog) {
+		ProjectCatalog catalog, Fallbacks fallbacks) {
 
 	/**
 	 * Starts a backup, or refuses it. The caller closes it.
@@ -73,6 +74,7 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 					() -> this.journals.startEarly(work));
 			FileCopy files = new FileCopy(helper, plan.writers(self), mode, downtime);
 			return new HostBackup(subject, dumps, () -> {
+				dumps.failures().forEach(this.fallbacks::add);
 				BackupPlan rest = plan.after(dumps.failures());
 				return files.start(rest, manifestOf(rest, dumps, self), output);
 			}, (checks) -> {

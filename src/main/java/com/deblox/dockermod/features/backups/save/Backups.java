@@ -212,6 +212,7 @@ public final class Backups {
 				.filter((source) -> !part.leave().contains(source))
 				.forEach(entry.putArray("sources")::add);
 			plan.stopped().forEach(entry.putArray("stopped")::add);
+			Objects.requireNonNullElse(plan.notes(), List.<String>of()).forEach(fields::addNote);
 		});
 		PlannedFields.addMounts(found, plans, fields);
 		fields.setErrors(errors);

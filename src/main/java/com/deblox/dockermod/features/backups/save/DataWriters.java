@@ -51,7 +51,7 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 							&& isLabelled(replica)));
 	}
 
-	/** The label of a database counts only if this backup has followed it. */
+	/** A database counts only if this backup saves it while it runs. */
 	private boolean isLabelled(ContainerDetails container) {
 		return this.dumped.contains(container.id())
 				|| BackupLabels.read(Labels.BACKUP, container, this.host).equals(Labels.BACKUP_LIVE);

@@ -74,9 +74,9 @@ final class DumpFiles {
 			}
 		}
 		// several containers can use one file of SQLite
-		Set<String> trees = new HashSet<>();
+		Set<String> sources = new HashSet<>();
 		for (DatabaseCopy copy : backup.copies()) {
-			if (trees.add(copy.place().tree())) {
+			if (sources.add(copy.source())) {
 				this.steps.add(new Step(copy.container(), () -> copy.start(helper, work, backup.mounts()),
 						(output) -> new RelocatedTar(output, copy.place().tree(), copy.title())::next));
 			}

@@ -36,7 +36,8 @@ record FileCopy(HelperContainer helper, DataWriters writers, BackupMode mode, Do
 							+ " if it keeps no database there."));
 			}
 		}
-		List<String> notes = new ArrayList<>(ask("changes", List.of()));
+		List<String> notes = new ArrayList<>(plan.notes());
+		notes.addAll(ask("changes", List.of()));
 		this.downtime.describeLimit().ifPresent(notes::add);
 		return new PartResult(errors, notes, List.of());
 	}
