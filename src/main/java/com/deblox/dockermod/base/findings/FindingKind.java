@@ -75,6 +75,8 @@ public enum FindingKind {
 
 	BROKEN_SITE(Level.DANGER, Stake.UPTIME, "A domain cannot get requests."),
 
+	STOPPED_SITE(Level.DANGER, Stake.UPTIME, "The nightly backup would begin to stop a service with a domain."),
+
 	CUT_OFF_HOST(Level.DANGER, Stake.UPTIME, "A service can run only on a host that does not reach the others."),
 
 	FORMER_VOLUME(Level.WARNING, Stake.DATA, "A service keeps its data, and earlier data lies in another volume."),
@@ -98,7 +100,7 @@ public enum FindingKind {
 
 	NO_RESTART(Level.WARNING, Stake.UPTIME, "A site stays down after a reboot."),
 
-	NIGHTLY_STOP(Level.WARNING, Stake.UPTIME, "The nightly backup will stop a service."),
+	NIGHTLY_STOP(Level.WARNING, Stake.UPTIME, "The nightly backup will stop a service without a domain."),
 
 	RESERVED_PORT(Level.WARNING, Stake.UPTIME, "A service asks for a port that DockerMod uses or will use."),
 

@@ -72,7 +72,7 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 			this.taskImages.copy(run);
 			plan = hasPulled ? this.planner.planAgain(run.plan(), run.context()) : run.plan();
 			if (hasPulled) {
-				this.checks.checkPulled(plan, run.context());
+				this.checks.checkPulled(plan, run);
 			}
 			journal.announce(plan, this.planner.findNewImages(plan, run.context()));
 			this.placement.createVolumes(plan, run.context());

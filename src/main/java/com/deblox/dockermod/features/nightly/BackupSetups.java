@@ -67,10 +67,9 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 		}
 		this.records.write(new BackupSubject("host", self(), "", ""), (last) -> {
 			boolean isOwn = last.setup() != null && !isGone(last);
-			return changed(last, fields.has("storage") ? now : isOwn ? last.completed() : 0,
-					isDisabled ? null
-							: changed(isOwn ? setupOf(last) : new BackupRecord.Setup("", now, 0, "", Map.of(), null),
-									fields, now));
+			return changed(last, fields.has("storage") ? now : isOwn ? last.completed() : 0, isDisabled ? null
+					: changed(isOwn ? setupOf(last) : new BackupRecord.Setup("", now, 0, "", Map.of(), null, null),
+							fields, now));
 		});
 	}
 
@@ -90,7 +89,8 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 							.propertyStream()
 							.collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asLong(0)))
 						: storage.equals(before.storage()) ? before.saved() : Map.of(),
-				daemonOf(this.nodes.self()).orElse(before.daemon()));
+				daemonOf(this.nodes.self()).orElse(before.daemon()),
+				fields.has("live") ? Boolean.valueOf(fields.path("live").asBoolean(false)) : before.live());
 	}
 
 	private Optional<String> daemonOf(NodeName host) {

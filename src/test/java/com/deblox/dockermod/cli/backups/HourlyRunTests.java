@@ -49,8 +49,8 @@ class HourlyRunTests {
 		assertThat(this.host.run(0, "backups setup " + this.home + " --hourly=false"))
 			.contains("the backups in fake:storage stay there");
 		this.host.run(0, "backups disable");
-		assertThat(this.cluster.setups).endsWith("{\"hourly\":true,\"storage\":\"\"}",
-				"{\"hourly\":false,\"storage\":\"a\"}", "{\"disabled\":true}");
+		assertThat(this.cluster.setups).endsWith("{\"hourly\":true,\"live\":false,\"storage\":\"\"}",
+				"{\"hourly\":false,\"live\":false,\"storage\":\"a\"}", "{\"disabled\":true}");
 	}
 
 	@Test

@@ -69,6 +69,18 @@ class BackupSetupsTests {
 	}
 
 	@Test
+	void nightsStopContainersUnlessEachHostSaysOtherwise() {
+		assertThat(this.records.stopsAtNight()).isTrue();
+		report(0, "a", "live", true);
+		report(1, "a", "hourly", true);
+		assertThat(this.records.stopsAtNight()).isFalse();
+		report(1, "b", "storage", "b");
+		assertThat(this.records.stopsAtNight()).isTrue();
+		new NightlyBackups(this.records, this.nodes, Released.CLOCK).expect(false);
+		assertThat(this.records.stopsAtNight()).isFalse();
+	}
+
+	@Test
 	void lostHostIsOverdueUnlessAnotherGoesOn() {
 		report(0, "a", "hourly", true);
 		given(this.first.isLost()).willReturn(true);

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.base.archive.ClusterHosts;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.backups.archives.BackupInput;
+import com.deblox.dockermod.cli.backups.repository.NightlySettings;
 import com.deblox.dockermod.cli.backups.repository.Storage;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import com.deblox.dockermod.cli.connection.DryRun;
@@ -184,6 +185,7 @@ public final class NightlyClient {
 
 	private void reportHost(@Nullable Storage storage, ObjectNode fields) {
 		if (storage != null) {
+			fields.put("live", storage.settings().has(NightlySettings.LIVE));
 			// a machine outside the cluster can make the backups, too
 			fields.put("storage", storage.findNode(node().address().isLocal() ? host() : "",
 					() -> node().get(DockerPath.of("cluster", "nodes")).path("nodes")));

@@ -139,10 +139,12 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * the key of its subject
 	 * @param daemon tells the host from a new installation under its name; {@code null}
 	 * if an older node has written the record
+	 * @param live whether its nights stop no container, or {@code null} until a command
+	 * has told that
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	public record Setup(String storage, long since, long hour, String error, Map<String, Long> saved,
-			@Nullable String daemon) {
+			@Nullable String daemon, @Nullable Boolean live) {
 
 		public Setup {
 			error = shortened(error);

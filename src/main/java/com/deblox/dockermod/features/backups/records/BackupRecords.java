@@ -123,6 +123,16 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		return this.map.copy().all().values().stream().filter((last) -> last.setup() != null).toList();
 	}
 
+	/** Whether the cluster has nightly backups, and not only such with {@code --live}. */
+	public boolean stopsAtNight() {
+		BackupRecord.Nightly nightly = get(BackupSubject.CLUSTER).nightly();
+		List<BackupRecord> hosts = setups();
+		return nightly != null && nightly.expected()
+				&& (hosts.isEmpty() || hosts.stream()
+					.map(BackupRecord::setup)
+					.anyMatch((one) -> one == null || !Boolean.TRUE.equals(one.live())));
+	}
+
 	public List<BackupRecord> ofKind(String kind) {
 		return this.map.copy().all().values().stream().filter((last) -> last.subject().kind().equals(kind)).toList();
 	}

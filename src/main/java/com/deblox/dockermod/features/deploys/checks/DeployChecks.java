@@ -39,6 +39,7 @@ import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.Findings.Fact;
 import com.deblox.dockermod.features.projectfiles.Findings.Standing;
 import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
@@ -196,10 +197,30 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 
 	/**
 	 * Checks a plan again after a pull, whose images can declare other volumes.
-	 * @throws DeployFailure if a service would lose its data, and the client has not
-	 * accepted that
+	 * @throws DeployFailure if that brings an objection which the client has not accepted
 	 */
-	public void checkPulled(DeployPlan plan, RequestContext context) {
+	public void checkPulled(DeployPlan plan, DeployRun run) {
+		checkPulledStorage(plan, run.context());
+		if (plan.request().origin() == Origin.BACKUP) {
+			return;
+		}
+		Findings findings = new Findings();
+		FeatureCheck.Planned pulled = describe(
+				new DeployPlan(plan.goal(), plan.containers(), plan.images(), plan.steps(), findings), run.context());
+		checksOf(plan).filter(FeatureCheck::checksPulledImages).forEach((check) -> check.checkPlan(pulled));
+		Predicate<Fact> isNew = (fact) -> !run.plan().findings().has(fact);
+		findings.select(Standing.WARNING).filter(isNew).map(Fact::text).forEach(run.progress()::print);
+		List<String> objections = findings.select(Standing.OBJECTION)
+			.filter(isNew)
+			.filter((fact) -> !plan.request().draft().accept().covers(fact.kind()))
+			.map((fact) -> fact.text() + " If you mean it, deploy with --accept " + fact.kind().label() + ".")
+			.toList();
+		if (!objections.isEmpty()) {
+			throw new DeployFailure("A pulled image declares other volumes. " + String.join(" ", objections));
+		}
+	}
+
+	private void checkPulledStorage(DeployPlan plan, RequestContext context) {
 		if (plan.request().draft().accept().covers(FindingKind.EMPTY_STORAGE)) {
 			return;
 		}

@@ -25,6 +25,11 @@ public interface FeatureCheck {
 		return true;
 	}
 
+	/** Whether it checks the plan again after a pull, when all images are known. */
+	default boolean checksPulledImages() {
+		return false;
+	}
+
 	/**
 	 * Checks a deploy whose new version runs.
 	 * @param containers asks the daemons for the containers of its services
