@@ -64,6 +64,11 @@ need_mariadb() {
   { has mariadbd && has mariadb-dump && has mariadb-backup; } || install_packages mariadb-server-core mariadb-client mariadb-backup
 }
 
+# In this package, which has no service, redis-check-rdb is the server under another name.
+need_redis() {
+  [[ -x /usr/bin/redis-check-rdb ]] || install_packages redis-tools
+}
+
 # Measures the speed of networks. Its service does not start.
 need_iperf() {
   has iperf3 || install_packages iperf3

@@ -58,9 +58,9 @@ add_entrypoint() {
   (cd "$1" && mkdir docker-entrypoint-initdb.d && install -d -m 1777 "${@:5}")
 }
 
-# add_postgres_image WORK PROGRAMS VOLUME PGDATA TAG
+# add_postgres_image WORK PROGRAMS VOLUME PGDATA TAG MAJOR
 add_postgres_image() {
-  add_image "$1" '{"Env":["PATH='"$2"':/bin","PGDATA='"$4"'"],"Entrypoint":["docker-entrypoint.sh"],
+  add_image "$1" '{"Env":["PATH='"$2"':/bin","PG_MAJOR='"$6"'","PGDATA='"$4"'"],"Entrypoint":["docker-entrypoint.sh"],
     "Cmd":["postgres"],"ExposedPorts":{"5432/tcp":{}},"Volumes":{"'"$3"'":{}},"StopSignal":"SIGINT"}' "$5"
 }
 
@@ -71,7 +71,7 @@ postgres_stand_in() {
   # Only the compiler for queries needs these.
   rm -rf "$root"/usr/lib/postgresql/*/lib/{bitcode,llvmjit*}
   add_entrypoint "$root" postgres postgres 70 var/lib/postgresql{,/data} var/run/postgresql
-  add_postgres_image "$1" "$(postgres_programs)" /var/lib/postgresql/data{,} postgres:17-alpine
+  add_postgres_image "$1" "$(postgres_programs)" /var/lib/postgresql/data{,} postgres:17-alpine 17
 }
 
 # PostgreSQL 18 with PostGIS, from conda-forge.
@@ -85,15 +85,15 @@ postgis_stand_in() {
   add_entrypoint "$root" postgres postgres 999 var/lib/postgresql
   printf '%s\n' 'CREATE EXTENSION postgis;' 'CREATE DATABASE template_postgis IS_TEMPLATE true;' '\c template_postgis' \
     'CREATE EXTENSION postgis;' >"$root/docker-entrypoint-initdb.d/10_postgis.sql"
-  add_postgres_image "$1" "$conda/bin" /var/lib/postgresql{,/18/docker} postgis/postgis:18-3.6
+  add_postgres_image "$1" "$conda/bin" /var/lib/postgresql{,/18/docker} postgis/postgis:18-3.6 18
 }
 
-# add_mysql_image WORK PROGRAMS SERVER TAG
+# add_mysql_image WORK PROGRAMS SERVER TAG VARIABLE
 add_mysql_image() {
   add_entrypoint "$1/root" mariadb mysql 999 var/lib/mysql run/mysqld
   printf '%s\n' '[mysqld]' datadir=/var/lib/mysql skip-name-resolve socket=/run/mysqld/mysqld.sock \
     '[client]' socket=/run/mysqld/mysqld.sock >"$1/root/etc/my.cnf"
-  add_image "$1" '{"Env":["PATH='"$2"':/bin"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["'"$3"'"],
+  add_image "$1" '{"Env":["PATH='"$2"':/bin","'"$5"'"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["'"$3"'"],
     "ExposedPorts":{"3306/tcp":{}},"Volumes":{"/var/lib/mysql":{}}}' "$4"
 }
 
@@ -103,7 +103,7 @@ mariadb_stand_in() {
   add_libraries "$root" "${programs[@]}"
   cp -rH --parents "${programs[@]}" /usr/bin/mariadb-install-db /usr/share/m{ysql,ariadb}*/ "$root" 2>/dev/null || [[ -x $root/usr/sbin/mariadbd ]]
   install "$CLONE/script/lab/mariadb-healthcheck.sh" "$root/bin/healthcheck.sh"
-  add_mysql_image "$1" /usr/sbin:/usr/bin mariadbd mariadb:11
+  add_mysql_image "$1" /usr/sbin:/usr/bin mariadbd mariadb:11 MARIADB_VERSION=1:11.8.6+maria~ubu2404
 }
 
 # Debian has no MySQL, so it comes from conda-forge.
@@ -114,7 +114,33 @@ mysql_stand_in() {
   programs=("$conda"/bin/{mysqld,mysql,mysqladmin,mysqldump})
   add_libraries "$root" "${programs[@]}"
   cp -rH --parents "${programs[@]}" "$conda/share/mysql" "$root"
-  add_mysql_image "$1" "$conda/bin" mysqld mysql:9
+  add_mysql_image "$1" "$conda/bin" mysqld mysql:9 MYSQL_MAJOR=innovation
+}
+
+# add_redis_image WORK PROGRAMS NAME TAG VARIABLE. The public images declare no volume.
+add_redis_image() {
+  add_entrypoint "$1/root" redis "$3" 999 data
+  add_image "$1" '{"Env":["PATH='"$2"':/bin","'"$5"'"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["'"$3"'-server"],
+    "ExposedPorts":{"6379/tcp":{}},"WorkingDir":"/data"}' "$4"
+}
+
+redis_stand_in() {
+  local root=$1/root
+  need_redis
+  add_libraries "$root" /usr/bin/redis-{check-rdb,cli}
+  install -D /usr/bin/redis-cli "$root/usr/bin/redis-cli"
+  install /usr/bin/redis-check-rdb "$root/usr/bin/redis-server"
+  add_redis_image "$1" /usr/bin redis redis:8 REDIS_VERSION=8.6.4
+}
+
+# Debian 12 has no Valkey, so it comes from conda-forge.
+valkey_stand_in() {
+  local root=$1/root conda=/var/cache/dockermod-lab/valkey
+  need_from_conda valkey valkey-server valkey-server
+  [[ -x $conda/bin/valkey-server ]] || die "The stand-in for Valkey needs micromamba."
+  add_libraries "$root" "$conda"/bin/valkey-{server,cli}
+  cp -H --parents "$conda"/bin/valkey-{server,cli} "$root"
+  add_redis_image "$1" "$conda/bin" valkey valkey/valkey:9 VALKEY_VERSION=9.2.0
 }
 
 # Debian has it since release 13.
