@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.projectfiles;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.FailoverLab;
 import com.deblox.dockermod.lab.Http.Answer;
@@ -126,8 +127,9 @@ class MountedFilesLabTests extends LabTests {
 						  web: {<<: *web, scale: 3}
 						  job: {<<: *web, environment: ['constraint:node==node3'], volumes: ['./hosts:/etc/hosts:ro', './state:/state']}
 						""";
+		assertThat(up("node2", services, "one")).contains("job may write to", "Nothing has changed");
 		for (String word : List.of("one", "two")) {
-			assertThat(up("node2", services, word)).contains("job may write to", DONE);
+			assertThat(up("node2", services, word, "unsaved-writes")).contains(DONE);
 			for (String node : Lab.NODES) {
 				assertThat(MoveLab.containers(node)).isNotEmpty().allSatisfy((name) -> awaitFiles(name, word));
 			}
@@ -156,14 +158,15 @@ class MountedFilesLabTests extends LabTests {
 		awaitFiles(WEB, "kept-word");
 	}
 
-	private String up(String node, String services, String word) {
+	private String up(String node, String services, String word, String... accepted) {
 		ObjectNode draft = ((ObjectNode) send("GET", "files?node=" + node, null).json()).retain("versions");
 		draft.putObject("files")
 			.put("compose.yaml", COMMON + services)
 			.put("word.txt", word)
 			.put("hosts", " hosts ")
 			.put("state", "");
-		return send("POST", "up?node=" + node, draft.toString()).text();
+		Stream.of(accepted).forEach((kind) -> draft.withArray("accept").add(kind));
+return send("POST", "up?node=" + node, draft.toString()).text();
 	}
 
 	private Answer send(String method, String verb, @Nullable String body) {
