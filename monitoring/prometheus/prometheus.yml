@@ -1,4 +1,5 @@
-# The configuration of a Prometheus for a DockerMod cluster. Enter your nodes, and write the metrics' token into the file.
+# The configuration of a Prometheus for a DockerMod cluster. Enter your nodes, and write the metrics' token into metrics-token.
+# 'dockermod certificates cluster-ca >ca.pem' writes the other file.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -7,7 +8,10 @@ rule_files:
 scrape_configs:
   - job_name: dockermod
     metrics_path: /actuator/prometheus
+    scheme: https
+    tls_config:
+      ca_file: ca.pem
     authorization:
       credentials_file: metrics-token
     static_configs:
-      - targets: ['node1:8080', 'node2:8080', 'node3:8080']
+      - targets: ['node1:2376', 'node2:2376', 'node3:2376']

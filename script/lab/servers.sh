@@ -76,7 +76,7 @@ server_on() {
 replace_internet() {
   local units=$1/etc/systemd/system
   mkdir "$1/srv/images" "$units"/{docker,dockermod}.service.d
-  cp "$IMAGES" "$(traefik_stand_in)" "$(stand_ins nginx postgres miniflux)" "$1/srv/images"
+  cp "$IMAGES" "$(traefik_stand_in)" "$(stand_ins nginx postgres redis miniflux)" "$1/srv/images"
   install -m 644 "$STATE/pebble.pem" "$1/srv"
   # Nothing listens there, so a lookup fails at once.
   echo "nameserver $SUBNET.1" >"$1/etc/resolv.conf"

@@ -1,11 +1,6 @@
 # shellcheck shell=sh
 # What "dockermod cluster install" asks a server, as root. Each fact is a line NAME=VALUE, and a name can repeat.
 
-export LC_ALL=C.UTF-8 LANGUAGE='' PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/snap/bin
-# These could lead the commands to another host.
-unset DOCKER_HOST DOCKER_CONTEXT DOCKERMOD_NODE
-cd / || exit
-
 has() {
   command -v "$1" >/dev/null
 }
@@ -44,6 +39,7 @@ facts() {
   fi
   network_facts
   node_facts
+  backup_facts
   docker_facts
   missing_tools | sed 's/^/lacks=/'
   restic version | awk '{ print "restic=" $2 }'
@@ -61,6 +57,10 @@ member_facts() {
   sed 's/#.*//' /etc/dockermod/cluster.yaml | grep -oE '[A-Za-z0-9.-]+:[0-9]+' | sed 's/\(.*\):.*/lists=\1/'
   sed -n 's/^\([0-9.]*\):.*/lists=\1/p' /var/cache/dockermod/members || true
 } 2>/dev/null
+
+tls_only() {
+  sed -n 's/^    only: true$/yes/p' /etc/dockermod/cluster.yaml
+}
 
 # The backups in this server's repository. A storage that hangs must not block the command.
 list_backups() {
@@ -107,6 +107,19 @@ node_facts() {
   [ ! -e /etc/dockermod/secret ] || echo "identity=$(grep -m 1 . /etc/dockermod/secret | sha256sum | cut -c 1-16)"
   sed -n 's/^  cluster-address: "\(.*\)"/cluster=\1/p; s/^  address: /cluster-address=/p; s/^  port: /client-port=/p
     s/^    port: /node-port=/p' /etc/dockermod/cluster.yaml
+}
+
+backup_facts() {
+  [ -e /etc/dockermod/cluster.yaml ] || return 0
+  # Neither curl nor the docker command need be there.
+  perl -MIO::Socket::UNIX -e '
+    alarm 60;
+    my $node = IO::Socket::UNIX->new("/run/dockermod/docker.sock") or exit;
+    print $node "GET /cluster/backups/nightly HTTP/1.0\r\nHost: localhost\r\n\r\n";
+    local $/;
+    print "backups=", $1 =~ tr/\r\n//dr, "\n" if <$node> =~ /^\S+ 200.*?\r\n\r\n(.*)/s'
+  [ -z "$(node ps --all --quiet --filter label=com.docker.compose.project)" ] || echo projects=yes
+  sed -n "s/^export RESTIC_REPOSITORY='\(.*\)'$/repository=\1/p" /etc/dockermod/nightly.env
 }
 
 docker_facts() {

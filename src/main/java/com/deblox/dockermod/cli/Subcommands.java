@@ -103,6 +103,7 @@ final class Subcommands {
 			Subcommand.member("backups create", BackupCommand::new, Trait.CHANGE).exceptWith("--verify"),
 			Subcommand.member("backups restore", RestoreCommand::new, Trait.REPOSITORY_WITH_AT, Trait.CHANGE),
 			Subcommand.member("backups disable", Trait.CHANGE),
+			Subcommand.member("backups fence", Trait.REPOSITORY, Trait.FILLS, Trait.CHANGE),
 			Subcommand.member("backups run", Trait.REPOSITORY, Trait.FILLS, Trait.CHANGE),
 			Subcommand.member("backups secret", Trait.REPOSITORY), Subcommand.member("backups setup", Trait.CHANGE));
 
@@ -138,8 +139,7 @@ final class Subcommands {
 			Subcommand.member("cluster install", Trait.CHANGE), Subcommand.member("cluster invite", Trait.HOST_ONLY),
 			Subcommand.member("cluster join", Trait.HOST_ONLY, Trait.CHANGE),
 			Subcommand.member("cluster leave", Trait.HOST_ONLY, Trait.CHANGE),
-			Subcommand.member("cluster remove", Trait.CHANGE),
-			Subcommand.member("cluster restore", Trait.HOST_ONLY, Trait.CHANGE),
+			Subcommand.member("cluster remove", Trait.CHANGE), Subcommand.member("cluster restore", Trait.CHANGE),
 			Subcommand.of("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new));
 
 	private static final List<Subcommand> ACCESS = List.of(

@@ -23,6 +23,7 @@ class SubcommandsTests {
 			audit: ls
 			backups create: change unless --dry-run --verify
 			backups disable: change unless --dry-run
+			backups fence: repository, change unless --dry-run
 			backups restore: change unless --dry-run
 			backups run: repository, change unless --dry-run
 			backups secret: repository
@@ -44,7 +45,7 @@ class SubcommandsTests {
 			cluster join: host-only, change unless --dry-run
 			cluster leave: host-only, change unless --dry-run
 			cluster remove: change unless --dry-run
-			cluster restore: host-only, change unless --dry-run
+			cluster restore: change unless --dry-run
 			cluster:
 			completion:
 			context:

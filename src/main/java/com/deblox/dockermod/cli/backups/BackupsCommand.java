@@ -23,6 +23,7 @@ import com.deblox.dockermod.cli.backups.runs.NightlyRun;
 import com.deblox.dockermod.cli.backups.setup.BackupServers;
 import com.deblox.dockermod.cli.backups.setup.BackupTimers;
 import com.deblox.dockermod.cli.backups.setup.HostSetup;
+import com.deblox.dockermod.cli.backups.setup.RecoveryFile;
 import com.deblox.dockermod.cli.backups.setup.ServersSetup;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -119,7 +120,8 @@ public final class BackupsCommand implements Callable<Integer> {
 			.addTo(before.with(NightlySettings.HOURLY, (hourly != null) ? hourly : before.has(NightlySettings.HOURLY))
 				.with(NightlySettings.TIME, time));
 		if (servers().haveTheSetup()) {
-			return new ServersSetup(servers(), location, change).run(passwordFile, options.dryRun);
+			return new ServersSetup(servers(), location, change, RecoveryFile.of(this.parent)).run(passwordFile,
+					options.dryRun);
 		}
 		DryRun.checkCreatable(folder());
 		new HostSetup(this.parent).run(change.apply(NightlySettings.at(
@@ -190,6 +192,19 @@ public final class BackupsCommand implements Callable<Integer> {
 		}
 		return say("The cluster expects no nightly backup"
 				+ (hadTimer ? ", and this host makes none." : ". Remove it from cron."));
+	}
+
+	@Command(
+			description = "Tells the repository which data of lost hosts the cluster has replaced, so that their later backups do not count. Each restore and each run does this by itself.")
+	int fence(@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		NightlyClient client = new NightlyClient(this.parent::node);
+		Repository repository = repository(settings());
+		RepositoryContents contents = repository.list();
+		repository.checkBelongsTo(client.clusterId(), contents.all());
+		if (!dryRun) {
+			new Fencing(client, repository, contents).addForLosses();
+		}
+		return say(repository + (dryRun ? " would know" : " knows") + " which data of lost hosts is replaced.");
 	}
 
 	@Command(description = "Writes the value that a secret had in a project's backup to standard output.")

@@ -17,6 +17,7 @@ import com.deblox.dockermod.cli.backups.repository.Repository;
 import com.deblox.dockermod.cli.backups.repository.RepositoryContents;
 import com.deblox.dockermod.cli.backups.repository.Storage;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
+import com.deblox.dockermod.cli.backups.setup.BackupServers;
 import com.deblox.dockermod.cli.connection.Invocation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -39,6 +40,7 @@ final class RestoreSource {
 		String at = this.at;
 		CliEnvironment environment = command.environment();
 		if (at == null) {
+			this.fence = () -> fenceAfterFile(command);
 			return BackupInput.read(file, environment, reader);
 		}
 		NightlySettings settings = NightlySettings.of(Path.of(NightlySettings.FOLDER), environment)
@@ -62,6 +64,31 @@ final class RestoreSource {
 						+ this.chosen.shownTime() + ".");
 		}
 		return BackupInput.read(repository.open(this.chosen), reader);
+	}
+
+	/** A file needs no repository, so this opens one only after the loss of a host. */
+	private static void fenceAfterFile(Invocation command) {
+		NightlyClient client = new NightlyClient(command::node);
+		BackupOutput output = new BackupOutput(command.out(), command.err());
+		try {
+			if (!client.hasReplacedData()) {
+				return;
+			}
+			BackupServers servers = new BackupServers(command, null);
+			if (!servers.areNeeded(true)) {
+				CliEnvironment environment = command.environment();
+				Repository repository = new Repository(
+						NightlySettings.of(servers.folder(), environment).withPassword(environment), environment,
+						command.err());
+				Fencing.afterRestore(client, repository, repository.list(), output);
+			}
+			else if (servers.run(List.of("backups", "fence"), true) != ExitStatus.SUCCESS) {
+				throw new CommandException(ExitStatus.FAILED, "A server has failed to write to it");
+			}
+		}
+		catch (CommandException ex) {
+			Fencing.warnOfMissing("the repository", ex, output);
+		}
 	}
 
 	static StoredBackup choose(List<StoredBackup> all, String name, String at, Clock clock) {

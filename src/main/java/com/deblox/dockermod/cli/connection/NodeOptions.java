@@ -185,6 +185,15 @@ public final class NodeOptions {
 		return token;
 	}
 
+	/** Returns the name of the context, which need not exist, or else of the host. */
+	public String clusterName(CliEnvironment environment) {
+		if (this.contextName != null) {
+			return this.contextName;
+		}
+		DockerContext context = context(environment);
+		return (context != null) ? context.name() : Objects.toString(address(environment).uri().getHost(), "local");
+	}
+
 	public boolean hasContextOption() {
 		return this.contextName != null;
 	}

@@ -49,6 +49,12 @@ public record ServerCommand(NodeAddress address, CliEnvironment environment) {
 		return (status == NO_FILE) ? OptionalInt.empty() : OptionalInt.of(status);
 	}
 
+	/** Runs a command likewise, with the variables of a file, which it deletes first. */
+	public int runWith(String variables, List<String> arguments) {
+		String load = ". \"$0\" && rm \"$0\" || exit; echo \"Server: $1\" >&2; shift; exec \"$@\"";
+		return runAsRoot(quote(List.of("sh", "-c", load, variables, toString())) + " " + line(arguments));
+	}
+
 	/** Writes a path as a server does, also on Windows. */
 	public static String pathOf(Path file) {
 		return file.toString().replace(File.separatorChar, '/');

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.YAMLException;
 
 import org.springframework.boot.env.YamlPropertySourceLoader;
@@ -28,6 +29,14 @@ import org.springframework.core.io.FileSystemResource;
  */
 public record ClusterSettings(String cluster, String address, String selector, int port, int memberPort,
 		List<String> members, boolean tlsOnly) {
+
+	/**
+	 * Decides whether the plain port stays on loopback. Unless the user has chosen, no
+	 * token travels in clear text over a public address, and a closed port stays closed.
+	 */
+	public static boolean isTlsOnly(HostAddress address, @Nullable Boolean chosen, boolean wasClosed) {
+		return (chosen != null) ? chosen : wasClosed || address.isPublic();
+	}
 
 	/**
 	 * Returns the settings for a new address. The former address is left out of the

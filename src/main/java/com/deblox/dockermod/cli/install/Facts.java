@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.servers.Destination;
 
 /**
  * What a server has reported about itself, under the names in {@code facts.sh}.

@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.setup.RecoveryFile;
 import com.deblox.dockermod.cli.connection.DockerContext;
 import com.deblox.dockermod.cli.connection.DockerFolder;
 import com.deblox.dockermod.cli.connection.Invocation;
@@ -17,12 +18,12 @@ import com.deblox.dockermod.cli.output.DoctorReport;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The end of an installation: gives the user a context, and tries what a first deploy
- * needs.
+ * The end of an installation: gives the user a context, sets up the backups, and tries
+ * what a first deploy needs.
  *
  * @param addresses the logins at all servers of the plan
  */
-record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation command) {
+record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation command) {
 
 	/** The check of doctor that misses a second server for the backups. */
 	private static final String ONE_BACKUP_HOST = "backup-host-lost";
@@ -34,10 +35,14 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 		}
 		DockerContext existing = DockerContext.find(context(), this.command.environment());
 		if (existing != null && !KnownServers.hasOnly(this.addresses, existing)) {
-			throw new CommandException(ExitStatus.FAILED, "You have the context " + existing + ", and " + this.first
+			throw new CommandException(ExitStatus.FAILED, "You have the context " + existing + ", and " + first()
 					+ " would create a second cluster under its name: name a member first to add servers, or choose another --name. If that cluster is gone, run 'docker context rm "
 					+ context() + "'.");
 		}
+	}
+
+	private Server first() {
+		return this.all.all().getFirst();
 	}
 
 	private String context() {
@@ -49,29 +54,42 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 	/** Returns the exit status. */
 	int finish() {
 		if (this.plan.goal().preparesOnly()) {
-			say("The servers are ready. Next, run 'dockermod cluster restore' on " + this.first + ".");
+			say("The servers are ready. Next, run 'dockermod --context NAME cluster restore --first " + first() + "'.");
 			return ExitStatus.SUCCESS;
 		}
-		say("Trying the cluster, and running dockermod doctor …");
-		KnownServers servers = KnownServers.of(this.plan.cluster(), this.first.authority(), this.addresses);
-		List<String> failures = new ArrayList<>(servers.tryEach(this.command.environment()));
+
+		KnownServers servers = KnownServers.of(this.plan.cluster(), first().authority(), this.addresses);
+		boolean hasContext = connect(servers);
+		String dockermod = "dockermod "
+				+ (hasContext ? "--context " + context() : "--node " + this.addresses.getFirst());
+		List<String> failures = new ArrayList<>();
 		try {
-			this.first.run("create a spread network", List.of("try_spread_network"));
+			new BackupStep(this.plan.backups(), this.all, this.command).run(RecoveryFile
+				.of(hasContext ? context() : this.addresses.getFirst().uri().getHost(), this.command.environment()));
+		}
+		catch (CommandException ex) {
+			failures.add(ex.getMessage()
+					+ "\nThe backups are not as planned. --backups names another repository, and --no-backups declines them.");
+		}
+		say("Trying the cluster, and running dockermod doctor …");
+		failures.addAll(servers.tryEach(this.command.environment()));
+		try {
+			first().run("create a spread network", List.of("try_spread_network"));
 		}
 		catch (CommandException ex) {
 			failures.add(ex.getMessage());
 		}
 		JsonNode doctor;
 		try {
-			doctor = this.first.doctor();
+			doctor = first().doctor();
 		}
 		finally {
-			this.first.run("remove the spread network", List.of("end_trial"));
+			first().run("remove the spread network", List.of("end_trial"));
 		}
 		List<Finding> findings = doctor.path("findings").valueStream().map(Finding::of).toList();
 		DoctorReport report = new DoctorReport(findings);
 		report.print(doctor.path("nodes").size(), this.command.out());
-		String dockermod = "dockermod " + connect(servers);
+
 		if (!failures.isEmpty()) {
 			failures.forEach(this.command.err()::printNow);
 			say("The cluster runs, but has failed a check. Fix that, and repeat this command.");
@@ -88,6 +106,10 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 					? "A new server serves no domains: before you point DNS records at it, repeat this command with --ingress."
 					: "For domains with HTTPS, first repeat this command with --ingress.");
 		}
+		if (this.plan.backups().action() == BackupChoice.Action.OFFER) {
+			say("The cluster makes no backups. To begin, run:");
+			say("  " + dockermod + " backups setup " + BackupChoice.DEFAULT_FOLDER + " --try --hourly");
+		}
 		if (findings.stream().anyMatch((finding) -> finding.check().equals(ONE_BACKUP_HOST))) {
 			say("Only one of the servers that made backups is left. To have two again, run:");
 			say("  " + dockermod + " backups setup");
@@ -97,9 +119,9 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 
 	/**
 	 * Creates a context or tells it the servers, unless it may be another cluster, and
-	 * returns the option for the cluster.
+	 * returns whether the context leads to this cluster.
 	 */
-	private String connect(KnownServers servers) {
+	private boolean connect(KnownServers servers) {
 		String context = context();
 		CliEnvironment environment = this.command.environment();
 		DockerContext existing = DockerContext.find(context, environment);
@@ -113,9 +135,9 @@ record Handover(Plan plan, Server first, List<NodeAddress> addresses, Invocation
 			String option = "--node " + this.addresses.getFirst();
 			say("Your context " + existing + " stays as it is. 'dockermod " + option + " context " + context
 					+ "' points it at this cluster, and another name creates a second context.");
-			return option;
+			return false;
 		}
-		return "--context " + context;
+		return true;
 	}
 
 	private void say(String line) {

@@ -9,12 +9,14 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.backups.setup.ServersSetup;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.install.Plan.Goal;
 import com.deblox.dockermod.cli.install.Plan.Step;
+import com.deblox.dockermod.cli.servers.Destination;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Spec;
  * {@code dockermod cluster install}: installs, extends or upgrades a cluster over ssh.
  */
 @Command(name = "install",
-		description = "Makes a cluster of Debian or Ubuntu servers over ssh, and installs Docker where it is missing. It checks all servers before any change. Repeat it to go on after a failure, to add a server, or to upgrade one server after the other.",
+		description = "Makes a cluster of Debian or Ubuntu servers over ssh, installs Docker where it is missing, and sets up backups. It checks all servers before any change. Repeat it to go on after a failure, to add a server, or to upgrade one server after the other.",
 		exitCodeList = { "0:all servers are well", "1:a server does not fit, or a step failed", "2:wrong usage",
 				"4:the cluster runs, but doctor has found errors, or a check has failed" },
 		footer = { "",
@@ -58,6 +60,14 @@ public final class InstallCommand implements Callable<Integer> {
 			description = "Let these servers serve domains at ports 80 and 443. With this, you accept the terms of the CA, which is Let's Encrypt by default")
 	private boolean ingress;
 
+	@Option(names = "--backups", paramLabel = "REPOSITORY",
+			description = "Where two servers keep the hourly and nightly backups: a folder on each, or a storage such as sftp:backup@storage:/srv/restic or s3:s3.amazonaws.com/bucket (default: "
+					+ BackupChoice.DEFAULT_FOLDER + ", unless the cluster has a setup or projects already)")
+	private @Nullable String backups;
+
+	@Option(names = "--no-backups", description = "Set up no backups, and tell the cluster that it needs none")
+	private boolean declinesBackups;
+
 	@Option(names = "--prepare", description = "Create no cluster, so that 'cluster restore' can use the servers")
 	private boolean preparesOnly;
 
@@ -79,14 +89,14 @@ public final class InstallCommand implements Callable<Integer> {
 		List<NodeAddress> addresses = this.preparesOnly ? List.of()
 				: destinations.stream().map(Destination::address).toList();
 		Goal goal = new Goal(findPackages(), this.name, this.port, this.ingress, this.preparesOnly,
-				this.allowsDowngrade);
+				this.allowsDowngrade, this.backups, this.declinesBackups);
 		String aftermath = "Nothing was changed.";
 		try {
 			say("Checking the servers …");
 			Servers servers = Servers.logIn(destinations, command().environment());
 			List<Facts> facts = Server.atOnce(servers.all(), Server::facts);
 			Plan plan = new Planner(goal, facts).plan(servers.findReached(facts));
-			Handover handover = new Handover(plan, servers.all().getFirst(), addresses, command());
+			Handover handover = new Handover(plan, servers, addresses, command());
 			handover.checkContextName();
 			servers.checkPorts(plan, false);
 			show(plan);
@@ -116,8 +126,13 @@ public final class InstallCommand implements Callable<Integer> {
 				"--name is '" + this.name + "': use at most 64 letters, digits, '_', '.' and '-'");
 		require(this.port == null || (this.port > 0 && this.port <= 65535),
 				"--port is " + this.port + ": use a port from 1 to 65535");
-		require(!this.preparesOnly || (!this.ingress && this.name == null),
-				"--prepare creates no cluster: leave out --ingress and --name");
+		require(!this.preparesOnly || (!this.ingress && this.name == null && this.backups == null),
+				"--prepare creates no cluster: leave out --ingress, --name and --backups");
+		require(this.backups == null || !this.declinesBackups,
+				"--backups and --no-backups exclude each other: use one of them");
+		if (this.backups != null) {
+			ServersSetup.checkLocation(this.backups);
+		}
 	}
 
 	private static void require(boolean condition, String otherwise) {
@@ -146,6 +161,7 @@ public final class InstallCommand implements Callable<Integer> {
 			(changes.isEmpty() ? List.of("keep DockerMod " + step.version()) : changes)
 				.forEach((change) -> say("      " + change));
 		}
+		plan.backups().explain().ifPresent(this::say);
 		plan.warnings().forEach((warning) -> command().err().printNow("Warning: " + warning));
 	}
 

@@ -80,7 +80,7 @@ final class Installation {
 		if (file != null || !step.packages().isEmpty()) {
 			say(step, "installing, which can take some minutes …");
 			server(step).run("install the packages",
-					List.of("install_packages", (file != null) ? server(step).upload(file.path()) : ""),
+					List.of("install_packages", (file != null) ? server(step).shell().upload(file.path()) : ""),
 					step.packages());
 		}
 		return file != null;
@@ -115,7 +115,7 @@ final class Installation {
 	}
 
 	private void join(Step step) {
-		boolean tlsOnly = step.address().isPublic();
+		boolean tlsOnly = step.isTlsOnly();
 		if (step.equals(this.plan.first())) {
 			say(step, "creating the cluster …");
 			server(step).run("create the cluster",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.HostAddress;
+import com.deblox.dockermod.cli.host.ClusterSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param others the nodes of the cluster whose servers the user has not named
  */
 record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> steps, List<ListedNode> others,
-		List<String> warnings) {
+		BackupChoice backups, List<String> warnings) {
 
 	Step first() {
 		return this.steps.getFirst();
@@ -75,7 +76,7 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 		}
 		if (!facts.isMember() && !this.goal.preparesOnly()) {
 			changes.add((step.equals(first()) ? "create" : "join") + " the cluster " + this.cluster
-					+ (step.address().isPublic() ? ", with only encrypted ports at this public address" : ""));
+					+ (step.isTlsOnly() ? ", with only encrypted ports at this public address" : ""));
 		}
 		if (addsUserToGroup(step)) {
 			changes.add("add your user to the group docker, which gives it root access to all servers");
@@ -84,6 +85,7 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 			changes.add("serve domains at ports 80 and 443"
 					+ (facts.has("firewall") ? ", and open them in " + facts.get("firewall") : ""));
 		}
+		this.backups.describe(facts).ifPresent(changes::add);
 		return changes;
 	}
 
@@ -92,9 +94,10 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 	 *
 	 * @param files the packages of one version. Without any, each server keeps its
 	 * version
+	 * @param backups the repository, if the user has named one
 	 */
 	record Goal(List<PackageFile> files, @Nullable String name, @Nullable Integer port, boolean ingress,
-			boolean preparesOnly, boolean allowsDowngrade) {
+			boolean preparesOnly, boolean allowsDowngrade, @Nullable String backups, boolean declinesBackups) {
 	}
 
 	/**
@@ -107,6 +110,10 @@ record Plan(Goal goal, String cluster, int clientPort, int nodePort, List<Step> 
 
 		String version() {
 			return (this.file != null) ? this.file.version() : this.facts.get("version");
+		}
+
+		boolean isTlsOnly() {
+			return ClusterSettings.isTlsOnly(this.address, null, false);
 		}
 
 		boolean restartsNode() {

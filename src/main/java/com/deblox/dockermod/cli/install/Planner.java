@@ -52,6 +52,7 @@ final class Planner {
 			.flatMap((server) -> server.nodes().stream())
 			.filter((node) -> this.servers.stream().noneMatch((server) -> server.hasAddress(node.address())))
 			.toList();
+		BackupChoice backups = BackupChoice.of(this.goal, this.servers, this.refusals::add);
 		List<Step> steps = new ArrayList<>();
 		for (Facts server : this.servers) {
 			if (!server.has("architecture")) {
@@ -63,7 +64,7 @@ final class Planner {
 			if (server.isMember()) {
 				checkMember(server);
 			}
-			checkTools(server);
+			checkTools(server, backups.setsUp(server));
 			checkIngress(server);
 			PackageFile file = chooseFile(server);
 			try {
@@ -82,7 +83,7 @@ final class Planner {
 		return new Plan(this.goal,
 				this.first.isMember() ? this.first.get("cluster")
 						: Objects.requireNonNullElse(this.goal.name(), DEFAULT_NAME),
-				this.clientPort, this.nodePort, steps, others, this.warnings);
+				this.clientPort, this.nodePort, steps, others, backups, this.warnings);
 	}
 
 	private void checkName(Facts server, List<ListedNode> others) {
@@ -121,13 +122,14 @@ final class Planner {
 		return requirements.packages();
 	}
 
-	/** A node that is there already may do without them, but a restore cannot. */
-	private void checkTools(Facts server) {
+	/** A node may do without them, unless it restores or makes backups. */
+	private void checkTools(Facts server, boolean makesBackups) {
 		Requirements requirements = new Requirements(server);
-		List<String> ofRestores = this.goal.preparesOnly() ? this.refusals : this.warnings;
+		List<String> ofBackups = (this.goal.preparesOnly() || makesBackups) ? this.refusals : this.warnings;
 		requirements.findUnavailable()
-			.ifPresent((lack) -> (server.has("version") ? ofRestores : this.refusals).add(server + " " + lack + "."));
-		requirements.findOldRestic().ifPresent((lack) -> ofRestores.add(server + " " + lack + "."));
+			.ifPresent((lack) -> (server.has("version") ? ofBackups : this.refusals).add(server + " " + lack + "."));
+		requirements.findOldRestic()
+			.ifPresent((lack) -> ofBackups.add(server + " " + lack + (makesBackups ? ", or add --no-backups." : ".")));
 	}
 
 	private void checkIngress(Facts server) {

@@ -17,6 +17,7 @@ import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.servers.Destination;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

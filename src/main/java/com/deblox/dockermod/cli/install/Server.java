@@ -3,7 +3,6 @@ package com.deblox.dockermod.cli.install;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,31 +13,21 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.linux.ProgramRun;
-import com.deblox.dockermod.base.linux.ShellWord;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.connection.ClusterNotice;
-import com.deblox.dockermod.cli.connection.SshSharing;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.servers.Destination;
+import com.deblox.dockermod.cli.servers.RootShell;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.core.io.ClassPathResource;
 
-/**
- * A root shell on a server, through the user's own {@code ssh}. The scripts, their
- * arguments and sudo's password go through standard input, so they are in no process
- * list.
- */
-public final class Server {
-
-	/** Enough for apt to wait for its lock, and then to install Docker. */
-	private static final Duration TIMEOUT = Duration.ofMinutes(30);
+/** A server, with the functions of the scripts in the resource folder {@code install}. */
+public record Server(RootShell shell) {
 
 	/** The time in which a node that has started must be well. */
 	static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -47,80 +36,21 @@ public final class Server {
 
 	private static final int MAX_PARALLEL = 8;
 
-	/** Ends what the login's own startup files print. */
-	private static final String START = "dockermod-output";
-
-	private final Destination destination;
-
-	private final List<String> ssh;
-
-	private String user = "";
-
-	private String sshPort = "22";
-
-	private String shell = "sh -s";
-
-	private String passwordLine = "";
-
-	private Server(Destination destination, Path program) {
-		this.destination = destination;
-		this.ssh = SshSharing.command(program, destination.sshArguments());
-	}
-
-	/** Both ssh and this method can ask questions, so log in to one server at a time. */
 	public static Server logIn(Destination destination, CliEnvironment environment) {
-		Path program = environment.program("ssh");
-		if (program == null) {
-			throw new CommandException(ExitStatus.FAILED, "This machine has no ssh command: install OpenSSH's client");
-		}
-		Server server = new Server(destination, program);
-		server.becomeRoot(environment);
-		return server;
-	}
-
-	private void becomeRoot(CliEnvironment environment) {
-		String[] login = output("log in with ssh",
-				execute(command("sh -c 'echo " + START + "; echo $(id -u) $(id -un) $SSH_CONNECTION'"), ""))
-			.split(" ", -1);
-		this.user = login[1];
-		if (login.length > 2) {
-			this.sshPort = login[login.length - 1];
-		}
-		if (login[0].equals("0")) {
-			return;
-		}
-		this.shell = "sudo -n -H sh -s";
-		ProgramRun trial = execute(command(this.shell), "");
-		char[] password = trial.succeeded() ? null : environment.readPassword("Password for sudo on " + this + ": ");
-		if (password != null) {
-			this.shell = "sudo -k -S -p '' -H sh -s";
-			this.passwordLine = String.valueOf(password) + "\n";
-			trial = execute(command("sudo -k -S -p '' sh -c true"), this.passwordLine);
-		}
-		if (!trial.succeeded()) {
-			throw new CommandException(ExitStatus.FAILED, this + " cannot become root ("
-					+ reason(trial).replace('\n', ' ')
-					+ "): log in as root, or as a user with sudo. If sudo needs a password, run this command in a terminal");
-		}
+		return new Server(RootShell.logIn(destination, environment));
 	}
 
 	public Destination destination() {
-		return this.destination;
+		return this.shell.destination();
 	}
 
 	void addUserToGroup() {
-		run("add your user to the group docker", List.of("gpasswd", "--add", this.user, "docker"));
-		// only a new login has the group
-		SshSharing.endLogin(Path.of(this.ssh.getFirst()), this.destination.sshArguments());
-	}
-
-	/** The port as the server sees it. */
-	String sshPort() {
-		return this.sshPort;
+		run("add your user to the group docker", List.of("gpasswd", "--add", this.shell.user(), "docker"));
+		this.shell.endLogin();
 	}
 
 	Facts facts() {
-		return Facts.parse(this.destination, run("check the server", List.of("facts", this.user)));
+		return Facts.parse(destination(), run("check the server", List.of("facts", this.shell.user())));
 	}
 
 	List<ListedNode> nodes() {
@@ -175,28 +105,27 @@ public final class Server {
 	}
 
 	/** Changes nothing on a server that is in this cluster already. */
-	public void join(String invitation, String networkInterface, boolean tlsOnly) {
+	void join(String invitation, String networkInterface, boolean tlsOnly) {
 		run("join the cluster", List.of("join_cluster", invitation, "--interface", networkInterface),
 				tlsOnly ? List.of("--tls-only") : List.of());
 	}
 
-	/** Changes nothing on a server that is in a cluster. */
-	public void writeLimits(String yaml) {
-		run("write limits.yaml", List.of("write_limits", yaml));
+	/**
+	 * Joins a restored cluster, with what an invitation lacks: the limits, and the
+	 * further lines of the secret and the token. A member keeps its limits.
+	 */
+	public void joinRestored(String invitation, boolean tlsOnly, String limits, List<String> secrets,
+			List<String> tokens) {
+		run("write limits.yaml", List.of("write_limits", limits));
+		join(invitation, destination().networkInterface(), tlsOnly);
+		completeSecret("secret", secrets);
+		completeSecret("token", tokens);
 	}
 
-	/** Adds the further lines of the secret or the token, which an invitation lacks. */
-	public void completeSecret(String file, List<String> lines) {
+	private void completeSecret(String file, List<String> lines) {
 		if (lines.size() > 1) {
 			run("write the " + file, List.of("replace_secret", file, String.join("\n", lines)));
 		}
-	}
-
-	/** Returns the path of the copy. */
-	String upload(Path file) {
-		return output("copy the package", execute(command("sh -c 'echo " + START
-				+ "; file=$(mktemp /var/tmp/dockermod-XXXXXXXX.deb) && cat >$file && chmod 644 $file && echo $file'")
-			.redirectInput(file.toFile()), ""));
 	}
 
 	/**
@@ -204,18 +133,11 @@ public final class Server {
 	 * @param purpose completes "could not …"
 	 */
 	public String run(String purpose, List<String> words) {
-		return output(purpose, call(words));
+		return this.shell.run(purpose, script("facts.sh") + script("changes.sh"), words);
 	}
 
 	String run(String purpose, List<String> words, List<String> more) {
 		return run(purpose, Stream.concat(words.stream(), more.stream()).toList());
-	}
-
-	private ProgramRun call(List<String> words) {
-		String call = words.stream().map(ShellWord::quote).collect(Collectors.joining(" "));
-		// the braces keep a call from running if only a part of it arrives
-		return execute(command(this.shell), this.passwordLine + script("facts.sh") + script("changes.sh") + "{ echo "
-				+ START + "; " + call + "; } </dev/null\n");
 	}
 
 	private static String script(String name) {
@@ -225,39 +147,6 @@ public final class Server {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-	}
-
-	private ProcessBuilder command(String line) {
-		return new ProcessBuilder(Stream.concat(this.ssh.stream(), Stream.of(line)).toList());
-	}
-
-	private ProgramRun execute(ProcessBuilder command, String input) {
-		try {
-			return ProgramRun.of(command, input, TIMEOUT);
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED, this + ": ssh has failed: " + ex.getMessage(), ex);
-		}
-	}
-
-	private String output(String purpose, ProgramRun run) {
-		if (!run.succeeded() || !run.text().contains(START)) {
-			throw new CommandException(ExitStatus.FAILED, this + ": could not " + purpose + ": " + reason(run));
-		}
-		return ownOutput(run);
-	}
-
-	private static String ownOutput(ProgramRun run) {
-		return run.text().replaceFirst("(?s)^.*?" + START, "").strip();
-	}
-
-	private static String reason(ProgramRun run) {
-		return run.timedOut() ? "no answer within " + TIMEOUT.toMinutes() + " minutes"
-				: (run.errors().strip() + "\n" + ownOutput(run)).strip()
-					.lines()
-					.filter((line) -> !line.startsWith(ClusterNotice.START))
-					.map(CliJson::printable)
-					.collect(Collectors.joining("\n"));
 	}
 
 	/** Works on several servers at once, waits for all, and reports each failure. */
@@ -291,7 +180,7 @@ public final class Server {
 
 	@Override
 	public String toString() {
-		return this.destination.toString();
+		return this.shell.toString();
 	}
 
 }

@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.install.Plan.Step;
+import com.deblox.dockermod.cli.servers.Destination;
 
 /**
  * The servers that the user has named, and the network between them.
@@ -50,7 +51,9 @@ record Servers(List<Server> all) {
 		for (Facts target : servers) {
 			if (!target.isMember() && target.addresses().size() > 1) {
 				List<String> addresses = target.addresses().stream().map(HostAddress::address).toList();
-				List<String> ports = addresses.stream().map((address) -> address + ":" + of(target).sshPort()).toList();
+				List<String> ports = addresses.stream()
+					.map((address) -> address + ":" + of(target).shell().sshPort())
+					.toList();
 				List<List<String>> views = Server.atOnce(
 						servers.stream().filter((other) -> !other.equals(target)).toList(),
 						(other) -> of(other).run("look for " + target, List.of("identify"), ports).lines().toList());

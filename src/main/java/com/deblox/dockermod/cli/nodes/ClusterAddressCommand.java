@@ -45,7 +45,7 @@ final class ClusterAddressCommand implements Callable<Integer> {
 		HostAddress address = this.networkInterface.address();
 		ClusterSettings before = folder.settings();
 		ClusterSettings settings = before.at(address.address(), this.networkInterface.value(),
-				folder.port(before.port()), before.tlsOnly() || this.networkInterface.isTlsOnly());
+				folder.port(before.port()), this.networkInterface.isTlsOnly(before.tlsOnly()));
 		if (!settings.address().equals(before.address())) {
 			ClusterInterface.requireFreePort(address, settings.port());
 			ClusterInterface.requireFreePort(address, settings.memberPort());

@@ -27,7 +27,7 @@ import picocli.CommandLine.ScopeType;
 		description = "Installs or upgrades a cluster over ssh, or makes this host's node a member of one. All members share one secret and one token.",
 		exitCodeList = { "0:success", "1:the command failed, and the message says what it changed", "2:wrong usage" },
 		footer = { "",
-				"'install' and 'remove' run on any machine. The other commands need root on a host. They never overwrite an existing "
+				"'install', 'remove' and 'restore --first' run on any machine. The other commands need root on a host. They never overwrite an existing "
 						+ "cluster. Without systemd, they tell you when to start the node." })
 public final class ClusterCommand implements Runnable {
 

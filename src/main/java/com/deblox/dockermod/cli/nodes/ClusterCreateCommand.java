@@ -76,14 +76,7 @@ final class ClusterCreateCommand implements Callable<Integer> {
 		ClusterInterface.requireFreePort(address, this.nodePort);
 		ClusterSettings settings = new ClusterSettings(this.name, address.address(), this.networkInterface.value(),
 				port, this.nodePort, List.of(address.address() + ":" + this.nodePort),
-				this.networkInterface.isTlsOnly());
-		if (address.isPublic() && !folder.isTls() && !settings.tlsOnly()) {
-			this.cluster.parent()
-				.err()
-				.printNow("Warning: " + address.address() + " is a public address, and port " + port
-						+ " is not encrypted. A token that is sent there can be read on its way, and the cluster's token gives root access to all hosts: "
-						+ "close that port in your firewall or with --tls-only, and connect over ssh or with TLS at port 2376.");
-		}
+				this.networkInterface.isTlsOnly(false));
 		if (this.dryRun) {
 			return this.cluster.preview(
 					"This host would be the first of the cluster " + this.name + ", with new files in " + folder + ".",

@@ -8,6 +8,8 @@ import java.net.ServerSocket;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.host.ClusterSettings;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -22,8 +24,8 @@ final class ClusterInterface {
 	private String value = "";
 
 	@Option(names = "--tls-only",
-			description = "Serve clients at this address only with TLS, at port 2376. The plain port then listens only on loopback")
-	private boolean tlsOnly;
+			description = "Serve clients at this address only with TLS, at port 2376. The plain port then listens only on loopback (default: at a public address; --tls-only=false opens the plain port there)")
+	private @Nullable Boolean tlsOnly;
 
 	static ClusterInterface of(String value) {
 		ClusterInterface chosen = new ClusterInterface();
@@ -46,8 +48,12 @@ final class ClusterInterface {
 		}
 	}
 
-	boolean isTlsOnly() {
-		return this.tlsOnly;
+	/**
+	 * Decides about the plain port.
+	 * @param wasClosed whether this host, or the one that it replaces, had closed it
+	 */
+	boolean isTlsOnly(boolean wasClosed) {
+		return ClusterSettings.isTlsOnly(address(), this.tlsOnly, wasClosed);
 	}
 
 	String value() {

@@ -57,7 +57,8 @@ final class ClusterJoinCommand implements Callable<Integer> {
 		LinePrinter out = this.cluster.parent().out();
 		ClusterSettings settings = new ClusterSettings(invitation.cluster(), address.address(),
 				this.networkInterface.value(), folder.port(invitation.port()), invitation.memberPort(),
-				invitation.members(), this.networkInterface.isTlsOnly());
+				invitation.members(),
+				this.networkInterface.isTlsOnly(folder.isMember() && folder.settings().tlsOnly()));
 		folder.requireNoConflicts();
 		if (folder.isMember()) {
 			ClusterSettings current = folder.settings();
@@ -66,7 +67,7 @@ final class ClusterJoinCommand implements Callable<Integer> {
 						+ ": remove it there with 'dockermod cluster leave' first; nothing was changed");
 			}
 			if (current.member().equals(settings.member()) && current.port() == settings.port()
-					&& (current.tlsOnly() || !settings.tlsOnly())) {
+					&& current.tlsOnly() == settings.tlsOnly()) {
 				out.printNow("This host is already in the cluster " + invitation.cluster() + ": nothing was changed.");
 				return ExitStatus.SUCCESS;
 			}

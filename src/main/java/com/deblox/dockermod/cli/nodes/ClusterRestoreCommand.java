@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.cli.CommandException;
@@ -25,8 +27,9 @@ import com.deblox.dockermod.cli.domains.IngressCommand;
 import com.deblox.dockermod.cli.host.ClusterFolder;
 import com.deblox.dockermod.cli.host.ClusterSettings;
 import com.deblox.dockermod.cli.host.NodeService;
-import com.deblox.dockermod.cli.install.Destination;
+import com.deblox.dockermod.cli.install.RemoteRestore;
 import com.deblox.dockermod.cli.install.Server;
+import com.deblox.dockermod.cli.servers.Destination;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,15 +45,21 @@ import picocli.CommandLine.ParentCommand;
 		description = "Brings a lost cluster back from its nightly backups: its secrets, tokens, limits, certificates and projects. It replaces no data, goes on after a failure, and can be repeated.",
 		exitCodeList = { "0:everything is back", "1:the command failed before the projects", "2:wrong usage",
 				"3:no node answered", "4:the table or a message names what is not back" },
-		footer = { "", "Run it as root on a new host with the package, in place of 'cluster create'." })
+		footer = { "",
+				"Run it on a laptop with --first, after 'cluster install --prepare'. Or run it as root on a new host with the package, in place of 'cluster create'." })
 final class ClusterRestoreCommand implements Callable<Integer> {
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
 	private ClusterCommand cluster;
 
-	@Parameters(paramLabel = "REPOSITORY", description = BackupsCommand.REPOSITORY_HELP)
-	private String repository = "";
+	@Parameters(arity = "0..1", paramLabel = "REPOSITORY", description = BackupsCommand.REPOSITORY_HELP
+			+ " (default with --first: that of the file which the setup has left for the context)")
+	private @Nullable String repository;
+
+	@Option(names = "--first", paramLabel = "SERVER",
+			description = "Restore on this server through ssh, as in root@host-a, with the password that this machine keeps for the context")
+	private @Nullable String first;
 
 	@Option(names = "--password-file", paramLabel = "FILE", description = BackupsCommand.PASSWORD_HELP)
 	private @Nullable Path passwordFile;
@@ -82,14 +91,45 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 	private boolean dryRun;
 
 	@Override
-	public Integer call() {
+	public Integer call() throws InterruptedException {
 		Invocation command = this.cluster.parent();
-		List<Server> others = this.joining.stream()
-			.map(this::destination)
-			.map((host) -> Server.logIn(host, command.environment()))
-			.toList();
+		if (this.first != null) {
+			return restoreOn(Destination.parse(this.first));
+		}
+		if (this.repository == null || command.options.hasContextOption()) {
+			throw new CommandException(ExitStatus.USAGE,
+					"This command needs a new server: name it with --first, or run the command there with the REPOSITORY, and without --context");
+		}
+		return restoreHere(this.repository);
+	}
+
+	private int restoreOn(Destination first) throws InterruptedException {
+		Invocation command = this.cluster.parent();
+		String chosen = first.networkInterface().isEmpty() ? this.networkInterface : first.networkInterface();
+		if (chosen == null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--first needs the interface that connects the servers: add --interface");
+		}
+		Map<String, String> settings = RemoteRestore.settings(command, this.repository, this.passwordFile);
+		List<String> options = new ArrayList<>(List.of("--interface=" + chosen));
+		Stream.ofNullable(this.at).forEach((time) -> options.add("--at=" + time));
+		this.skipped.forEach((name) -> options.add("--skip=" + name));
+		if (this.withoutProjects) {
+			options.add("--no-projects");
+		}
+		if (this.dryRun) {
+			options.add("--dry-run");
+		}
+		return new RemoteRestore(command, Server.logIn(first, command.environment()), logIn(() -> chosen)).run(settings,
+				options,
+				this.hosts.entrySet().stream().map((one) -> "--on=" + one.getKey() + "=" + one.getValue()).toList());
+	}
+
+	private int restoreHere(String repository) {
+		Invocation command = this.cluster.parent();
+		List<Server> others = logIn(this::interfaceForOthers);
 		NightlySettings settings = NightlySettings
-			.at(this.repository, this.passwordFile, this.cluster.folder().path(), command.environment())
+			.at(repository, this.passwordFile, this.cluster.folder().path(), command.environment())
 			.withPassword(command.environment());
 		NightlyClient client = new NightlyClient(command::node);
 		ClusterRestore restore = new ClusterRestore(client, settings, command.environment(),
@@ -127,12 +167,23 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		return isNew ? "latest" : client.findUnfinishedRestore().orElse("latest");
 	}
 
-	private Destination destination(String text) {
+	private String interfaceForOthers() {
 		if (this.networkInterface == null) {
 			throw new CommandException(ExitStatus.USAGE, "--join needs the interface of this host: add --interface");
 		}
-		Destination host = Destination.parse(
-				text.contains("=") ? text : text + "=" + ClusterInterface.of(this.networkInterface).valueForNextHost());
+		return ClusterInterface.of(this.networkInterface).valueForNextHost();
+	}
+
+	/** Logs in to the hosts that join. */
+	private List<Server> logIn(Supplier<String> defaultInterface) {
+		return this.joining.stream()
+			.map((text) -> destination(text, defaultInterface.get()))
+			.map((host) -> Server.logIn(host, this.cluster.parent().environment()))
+			.toList();
+	}
+
+	private static Destination destination(String text, String defaultInterface) {
+		Destination host = Destination.parse(text.contains("=") ? text : text + "=" + defaultInterface);
 		if (host.networkInterface().equals("INTERFACE")) {
 			throw new CommandException(ExitStatus.USAGE,
 					"--join is '" + text + "': name the host and its interface, as in root@host-b=eth0");
@@ -143,11 +194,8 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 	/** Can be repeated. */
 	private void join(Server host, ClusterBackup backup) {
 		say("Adding " + host + " …");
-		host.writeLimits(backup.limitsYaml());
-		host.join(this.cluster.invitation().text(), host.destination().networkInterface(),
-				this.cluster.folder().settings().tlsOnly());
-		host.completeSecret("secret", backup.secrets());
-		host.completeSecret("token", backup.tokens());
+		host.joinRestored(this.cluster.invitation().text(), this.cluster.folder().settings().tlsOnly(),
+				backup.limitsYaml(), backup.secrets(), backup.tokens());
 	}
 
 	/** Returns {@code null} if an earlier run has made this host a member. */
@@ -169,7 +217,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 		ClusterInterface.requireFreePort(address, memberPort);
 		return new ClusterSettings(backup.json().path("name").asString("deblox"), address.address(), chosen.value(),
 				port, memberPort, List.of(address.address() + ":" + memberPort),
-				backup.json().path("tlsOnly").asBoolean(false));
+				chosen.isTlsOnly(backup.json().path("tlsOnly").asBoolean(false)));
 	}
 
 	/** Returns whether the node runs with the new files. */

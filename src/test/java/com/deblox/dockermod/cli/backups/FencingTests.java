@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.Slow;
+import com.deblox.dockermod.base.archive.BackupChecksums;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.ClusterHosts;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,6 +90,20 @@ class FencingTests {
 	void restoreFencesTheHostBeforeTheClusterHasMadeABackup() {
 		run(this.apart, 0, "backups run");
 		restoreShop();
+		this.apart.projects.put("shop", "stray rows");
+		this.host.nextNight();
+		run(this.apart, 4, "backups run");
+		assertRestores(Map.of("shop", "old rows"), "old");
+	}
+
+	@Test
+	void restoreFromAFileFencesTheHostAtOnce() throws IOException {
+		run(this.apart, 0, "backups run");
+		Path archive = Files.write(this.home.resolve("shop.tar"), new BackupChecksums()
+			.end(JsonMapper.shared().valueToTree(Map.of("format", 1, "kind", "project", "name", "shop"))));
+		this.cluster.node.json("/cluster/backups/restore", "{\"complete\": true, \"started\": true}");
+		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
+		run(this.cluster, 0, "backups restore " + archive + " --replace");
 		this.apart.projects.put("shop", "stray rows");
 		this.host.nextNight();
 		run(this.apart, 4, "backups run");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,9 +63,11 @@ class BackupsOverSshTests {
 			    RESTIC_REPOSITORY=$3 RESTIC_PASSWORD=${RESTIC_PASSWORD:-new} env |
 			      sed -nE "s/^(RESTIC_[A-Z_]+|AWS_TEST)=(.*)/export \\\\1='\\\\2'/p" >nightly.env
 			    [ ! -e status ] || exit "$(cat status)" ;;
-			  *) echo "on ${HOME##*/}"; echo note >&2; [ ! -e status ] || exit "$(cat status)" ;;
+			  *) echo "on ${HOME##*/}${RESTIC_PASSWORD:+ with $RESTIC_PASSWORD}"; echo note >&2; [ ! -e status ] || exit "$(cat status)" ;;
 			esac
 			""";
+
+	private static final String RECOVERY_FILE = ".docker/dockermod-backups/shop.env";
 
 	private static final String AUTHORITY = Pem.of(List.of(CertificateAuthority.forSites("old").certificate()));
 
@@ -181,6 +186,48 @@ class BackupsOverSshTests {
 		assertThat(file("b/calls")).content().contains("--hourly=true", "--time=04:30");
 		assertThat(file("ssh.log")).content().doesNotContain("sword fish");
 		assertThat(file("c/calls")).doesNotExist();
+	}
+
+	@Test
+	void setupLeavesThePasswordOnTheLaptopAndKeepsAFormerOne() throws IOException {
+		this.laptop.write(RECOVERY_FILE, "export RESTIC_REPOSITORY='/old'\nexport RESTIC_PASSWORD='former'\n");
+		this.laptop.variables.put("AWS_TEST", "key");
+		this.laptop.succeed("backups setup s3:storage/bucket");
+		assertThat(this.laptop.out).contains(file(RECOVERY_FILE).toString());
+		assertThat(file(RECOVERY_FILE)).content().contains("'s3:storage/bucket'", "PASSWORD='new'", "AWS_TEST='key'");
+		assertThat(Files.getPosixFilePermissions(file(RECOVERY_FILE)))
+			.isEqualTo(PosixFilePermissions.fromString("rw-------"));
+		assertThat(file(RECOVERY_FILE + ".1")).content().contains("'/old'", "'former'");
+	}
+
+	@Test
+	void recoveryWithoutAServerThatIsSetUpUsesTheFileOfTheLaptop() throws IOException {
+		keepPassword();
+		this.laptop.succeed("nodes recover b");
+		assertThat(this.laptop.out).isEqualTo("on a with sword fish\n");
+		assertThat(file("a/nightly.env")).doesNotExist();
+		assertThat(file("ssh.log")).content().doesNotContain("sword");
+		this.laptop.succeed("backups setup");
+		assertThat(file("b/nightly.env")).content().contains("s3:storage/bucket", "sword fish");
+	}
+
+	@Test
+	void restoreOfTheClusterUsesTheFileAlsoWithoutItsContext() throws IOException {
+		String restore = "--context shop cluster restore --first admin@c --interface eth1 --skip old --on a=c";
+		FileSystemUtils.deleteRecursively(file(".docker/contexts"));
+		assertThat(this.laptop.run(restore)).isEqualTo(2);
+		assertThat(this.laptop.err).contains("There is no " + file(RECOVERY_FILE));
+		keepPassword();
+		this.laptop.succeed(restore);
+		assertThat(this.laptop.out).startsWith("on c with sword fish\n").contains("--node ssh://admin@c context shop");
+		assertThat(file("c/calls"))
+			.hasContent("cluster|restore|s3:storage/bucket|--interface=eth1|--skip=old|--on=a=c|");
+		assertThat(file("ssh.log")).content().doesNotContain("sword");
+	}
+
+	private void keepPassword() throws IOException {
+		this.laptop.write(RECOVERY_FILE,
+				"export RESTIC_REPOSITORY='s3:storage/bucket'\nexport RESTIC_PASSWORD='sword fish'\n");
 	}
 
 	@Test

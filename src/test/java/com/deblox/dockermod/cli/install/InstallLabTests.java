@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.docs.Page;
-import com.deblox.dockermod.docs.PageRun;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.released.Released;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +15,8 @@ import org.junit.jupiter.api.Test;
  * Debian 13 servers.
  */
 @Tag("release-service")
-class InstallLabTests {
+class InstallLabTests extends AbstractServersLabTests {
 
-	private static final String FUNCTIONS = """
-			export PATH=~/dockermod/script:$PATH
-			says() { local text; text=$("${@:2}" 2>&1) || true; echo "$text"; [[ $text == *$1* ]]; }
-			""";
 
 	/** Writes the status of each request to ~/requests, until ~/upgraded exists. */
 	private static final String VISITOR = """
@@ -44,12 +38,6 @@ class InstallLabTests {
 			curl --retry 8 --retry-all-errors https://hello.example.com
 			""";
 
-	/** The lab's CA has the first address of the servers' subnet. */
-	private static final String LAB_CA = """
-			address=$(getent hosts host-a | cut -d' ' -f1)
-			ca=${address%.*}.1
-			""";
-
 	private static final String REMOVAL_AND_RETURN = """
 			says 'stops working*Spread networks*Domains*nightly.env*Scheduled jobs*install the package again' \
 			  ssh root@host-b apt-get remove --yes dockermod
@@ -69,13 +57,6 @@ class InstallLabTests {
 			until docker compose run --rm analyze psql -h db -U postgres -c 'TABLE kept'; do sleep 1; done
 			END
 			""";
-
-	private final Lab lab = Lab.running();
-
-	@AfterEach
-	void off() {
-		this.lab.run("debian-off");
-	}
 
 	@Test
 	void userInstallsThreeServersAddsOneAndUpgradesWithoutLosingARequest() throws Exception {
@@ -239,6 +220,8 @@ class InstallLabTests {
 						says 'host-b: could not install*restic*has stopped here' $install
 						ssh root@host-b mv /srv/restic.deb /srv/mirror
 						$install
+						ssh root@host-b 'dockermod cluster address --interface 192.88.99.2 --tls-only=false && ss -Hltn | grep 192.88.99.2.*:8080'
+						ssh root@host-b dockermod cluster address --interface 192.88.99.2
 						says 192.88.99.2:2376*192.88.99.3:2376 dockermod --context dockermod nodes
 						for server in admin@host-c root@host-b; do
 						  ssh $server ss -Hltun | tee ~/ports
@@ -325,7 +308,9 @@ class InstallLabTests {
 						  report=$(dockermod doctor)
 						  [[ $report != *firewall* && $report != *packets* ]]
 						done
-						for host in a b; do ssh root@host-$host dockermod backups setup /srv/backups; done
+						mkdir ~/hello && cd ~/hello
+						echo 'services: {web: {image: nginx}}' >compose.yaml
+						dockermod deploy
 						""")));
 		this.lab.run("debian-off", "debian2");
 		run(page, List.of(fence(2, FUNCTIONS
@@ -353,20 +338,6 @@ class InstallLabTests {
 		fences.addFirst(fence(1, FUNCTIONS + before));
 		fences.add(fence(page.lines().size(), after));
 		run(page, fences);
-	}
-
-	private static Page.Fence fence(int line, String script) {
-		return new Page.Fence(line, "sh", "servers", List.of(), "", script.lines().toList());
-	}
-
-	/**
-	 * The laptop has the package already, and its user must own the folder of the run.
-	 */
-	private static void run(Page page, List<Page.Fence> fences) throws Exception {
-		new PageRun(page, 1800, "sh", "-c",
-				"chown -R $(script/cluster laptop id -u) $3 && exec script/cluster laptop \"$@\"", "sh")
-			.as((line) -> line.replaceFirst("^(script/package|git pull).*", ""))
-			.run(fences);
 	}
 
 }

@@ -20,6 +20,7 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.install.Plan.Goal;
 import com.deblox.dockermod.cli.output.LinePrinter;
+import com.deblox.dockermod.cli.servers.Destination;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -113,7 +114,7 @@ class InstallationTests {
 	private void upgrade() throws IOException, InterruptedException {
 		List<Server> servers = Stream.of("1", "2", "3").map(this::logIn).toList();
 		PackageFile file = new PackageFile(Files.writeString(this.folder.resolve("new.deb"), ""), "2", "amd64", "");
-		Plan plan = new Planner(new Goal(List.of(file), null, null, false, false, false),
+		Plan plan = new Planner(new Goal(List.of(file), null, null, false, false, false, null, false),
 				servers.stream()
 					.map((server) -> Facts.parse(server.destination(),
 							"""
@@ -134,11 +135,9 @@ class InstallationTests {
 
 	@Test
 	void joinWritesAllTokensAndTheLimitsOfOnlyANewHost() {
-		Server server = logIn("2");
+		Server server = logIn("2=eth1");
 		for (String limits : List.of("memory: '8g'", "memory: 9g")) {
-			server.writeLimits(limits);
-			server.join("hidden-invitation", "eth1", true);
-			server.completeSecret("token", List.of("hidden", "$two"));
+			server.joinRestored("hidden-invitation", true, limits, List.of("hidden"), List.of("hidden", "$two"));
 		}
 		assertThat(this.folder.resolve("2/cluster.yaml"))
 			.hasContent("cluster join --interface eth1 --tls-only hidden-invitation");
@@ -158,6 +157,8 @@ class InstallationTests {
 			1 --package pom.xml        | 2 | cannot be read as a package
 			1 --package docs           | 2 | has no dockermod_*.deb
 			1 --prepare --ingress      | 2 | --prepare creates no cluster
+			1 --backups backups        | 2 | write its whole path
+			1 --backups /a --no-backups | 2 | exclude each other
 			""")
 	void installWhenInputIsWrongSaysWhy(String words, int status, String reason) {
 		CommandResult result = CommandResult.with(Map.of("PATH", this.folder.toString()), false,

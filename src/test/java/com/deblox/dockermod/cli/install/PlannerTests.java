@@ -1,13 +1,19 @@
 package com.deblox.dockermod.cli.install;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.install.Plan.Goal;
 import com.deblox.dockermod.cli.install.Plan.Step;
+import com.deblox.dockermod.cli.servers.Destination;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +32,7 @@ class PlannerTests {
 	private static final String MEMBER = "cluster=shop;identity=one;version=2.0.0;";
 
 	private static final Goal GOAL = new Goal(List.of(new PackageFile(Path.of("a.deb"), "2.0.0", "amd64", "2.17")),
-			null, null, false, false, false);
+			null, null, false, false, false, null, false);
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
@@ -128,7 +134,7 @@ class PlannerTests {
 
 	@Test
 	void planWhenMemberHasPortOfDomainsRefusesUnlessItServesThem() {
-		Goal ingress = new Goal(GOAL.files(), null, null, true, false, false);
+		Goal ingress = new Goal(GOAL.files(), null, null, true, false, false, null, false);
 		String member = MEMBER + nodes("up 2.0.0") + "port.80=other;";
 		assertThatThrownBy(() -> new Planner(ingress, List.of(server(1, member))).plan(Set.of()))
 			.hasMessageStartingWith("host1 has other at port 80");
@@ -151,9 +157,12 @@ class PlannerTests {
 	@ParameterizedTest
 	@CsvSource({ "offer.restic=0.12.1-2, would get restic 0.12.1", "restic=0.12.1, has restic 0.12.1",
 			"version=2.0.0;lacks=restic, lacks restic" })
-	void planWithoutAFittingResticWarnsButPreparesNoRestore(String facts, String reason) {
-		assertThat(plan(server(1, facts)).warnings()).singleElement().asString().contains(reason);
-		Goal prepare = new Goal(GOAL.files(), null, null, false, true, false);
+	void planWithoutAFittingResticWarnsButNeitherBacksUpNorRestores(String facts, String reason) {
+		assertThat(plan(server(1, ""), server(2, ""), server(3, facts)).warnings()).singleElement()
+			.asString()
+			.contains(reason);
+		assertThatThrownBy(() -> plan(server(1, facts))).hasMessageContaining(reason);
+		Goal prepare = new Goal(GOAL.files(), null, null, false, true, false, null, false);
 		assertThatThrownBy(() -> new Planner(prepare, List.of(server(1, facts))).plan(Set.of()))
 			.hasMessageContaining(reason);
 	}
@@ -169,6 +178,65 @@ class PlannerTests {
 	@CsvSource({ "root@2001:db8::1, root@[2001:db8::1]", "[::1]:2222=eth1, [::1]:2222", "root@abc:22, root@abc:22" })
 	void destinationBecomesTheAddressOfAContext(String login, String address) {
 		assertThat(Destination.parse(login).address()).hasToString("ssh://" + address);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			new      | 1 |              | SET_UP /srv/backups host1
+			new      | 3 |              | SET_UP /srv/backups host1 host2
+			new      | 3 | s3:store/b   | SET_UP s3:store/b host1 host2
+			new      | 3 | none         | DECLINE host1
+			empty    | 2 |              | SET_UP /srv/backups host1 host2
+			used     | 2 |              | OFFER
+			used     | 2 | /mnt         | SET_UP /mnt host1 host2
+			declined | 2 |              | KEEP
+			declined | 2 | /mnt         | SET_UP /mnt host1 host2
+			restored | 2 |              | KEEP
+			silent   | 2 |              | KEEP
+			half     | 2 |              | EXTEND host1 host2
+			single   | 3 |              | EXTEND host1 host2
+			single   | 1 |              | KEEP host1
+			one      | 3 |              | KEEP host1
+			one      | 3 | /srv/old/    | KEEP host1
+			one      | 3 | /mnt         | makes its backups elsewhere
+			one      | 3 | none         | which this command does not end
+			silent   | 2 | /mnt         | No node answers
+			""")
+	void planSetsUpBackupsButChangesNoneAndSurprisesNoRunningCluster(String cluster, int servers,
+			@Nullable String option, String expected) {
+		String two = MEMBER + nodes("up 2.0.0", "up 2.0.0");
+		String setup = "repository=/srv/old;backups={'state': 'expected', 'hosts': [{'dockerInstance': 'host1'}]};";
+		String first = Objects
+			.requireNonNull(Map
+				.of("new", "", "silent", MEMBER, "empty", two + "backups={'state': 'undecided'}", "used",
+						two + "backups={'cluster': ''};projects=yes", "declined", two + "backups={'state': 'declined'}",
+						"restored", two + "backups={'cluster': 'id'}", "half", two + setup, "single",
+						MEMBER + nodes("up 2.0.0") + setup + "projects=yes", "one", two + setup + "projects=yes")
+				.get(cluster))
+			.replace('\'', '"');
+		boolean declines = "none".equals(option);
+		List<String> refusals = new ArrayList<>();
+		BackupChoice choice = BackupChoice.of(
+				new Goal(GOAL.files(), null, null, false, false, false, declines ? null : option, declines),
+				IntStream.rangeClosed(1, servers)
+					.mapToObj((number) -> server(number, (number == 1) ? first : ""))
+					.toList(),
+				refusals::add);
+		if (refusals.isEmpty()) {
+			assertThat(Stream.concat(Stream.of(choice.action(), choice.location()), choice.servers().stream())
+				.map(Object::toString)
+				.filter((word) -> !word.isEmpty())).containsExactly(expected.split(" ", -1));
+		}
+		else {
+			assertThat(refusals).singleElement().asString().contains(expected);
+		}
+	}
+
+	@Test
+	void planNamesTheBackupsAndWhatThoseOfOneServerDoNotSurvive() {
+		Plan plan = plan(server(1, ""));
+		assertThat(plan.describe(plan.first()).getLast()).startsWith("back up the cluster to /srv/backups each hour");
+		assertThat(plan.backups().explain()).get().asString().contains("do not survive the loss of that server");
 	}
 
 	private static Plan plan(Facts... servers) {

@@ -39,6 +39,8 @@ class MetricsLabTests extends LabTests {
 			Files.copy(FOLDER.resolve(file), this.folder.resolve(file));
 		}
 		Files.writeString(this.folder.resolve("metrics-token"), "any");
+		Files.writeString(this.folder.resolve("ca.pem"),
+				Http.send("GET", node1.uri() + "/cluster/authority.pem", null).text());
 		assertThat(
 				Lab.execute(List.of("promtool", "check", "config", this.folder.resolve("prometheus.yml").toString())))
 			.contains("SUCCESS");

@@ -46,6 +46,8 @@ final class Prometheus implements AutoCloseable {
 	static Prometheus start(Path folder, String token, List<LabNode> nodes) {
 		try {
 			Files.writeString(folder.resolve("metrics-token"), token);
+			Files.writeString(folder.resolve("ca.pem"),
+					Http.send("GET", nodes.getFirst().uri() + "/cluster/authority.pem", null).text());
 			Files.writeString(folder.resolve("rules.yml"),
 					Files.readString(RULES).replaceAll("(?m)^( *for:) .*$", "$1 2s"));
 			Files.writeString(folder.resolve("prometheus.yml"), configuration(nodes));
@@ -65,7 +67,7 @@ final class Prometheus implements AutoCloseable {
 
 	private static String configuration(List<LabNode> nodes) throws IOException {
 		String targets = nodes.stream()
-			.map((node) -> "'" + URI.create(node.uri()).getAuthority() + "'")
+			.map((node) -> "'" + URI.create(node.uri()).getHost() + ":2376'")
 			.collect(Collectors.joining(", ", "targets: [", "]"));
 		return Files.readString(RULES.resolveSibling("prometheus.yml"))
 			.replaceAll("_interval: \\w+", "_interval: 1s")

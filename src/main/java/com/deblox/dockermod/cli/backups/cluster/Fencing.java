@@ -62,15 +62,23 @@ public final class Fencing {
 		try {
 			String cluster = client.clusterId();
 			if (before.all().stream().allMatch((one) -> one.value("cluster").equals(cluster))) {
-				Fencing fencing = new Fencing(client, repository, before);
-				fencing.add(fencing.ofLosses());
+				new Fencing(client, repository, before).addForLosses();
 			}
 		}
 		catch (CommandException ex) {
-			output.warning("Until the next 'dockermod backups run', " + repository
-					+ " does not know that the data of a lost host is replaced, so keep that host off. "
-					+ ex.getMessage());
+			warnOfMissing(repository, ex, output);
 		}
+	}
+
+	public static void warnOfMissing(Object repository, CommandException cause, BackupOutput output) {
+		output.warning("Until the next backup, or 'dockermod backups fence', " + repository
+				+ " does not know that the data of a lost host is replaced, so keep that host off. "
+				+ cause.getMessage());
+	}
+
+	/** Adds the fences for the lost hosts whose data the cluster has replaced. */
+	public void addForLosses() {
+		add(ofLosses());
 	}
 
 	public ClusterSide side() {

@@ -135,6 +135,12 @@ public final class NightlyClient {
 		return JsonMapper.shared().treeToValue(CliJson.printableCopy(show().path("clusterHosts")), ClusterHosts.class);
 	}
 
+	/** Whether a cluster with nightly backups has replaced data of a lost host. */
+	public boolean hasReplacedData() {
+		return !clusterId().isEmpty() && show().path("state").asString("expected").equals("expected")
+				&& clusterHosts().losses().stream().anyMatch((loss) -> loss.gone() && !loss.replaced().isEmpty());
+	}
+
 	/** Tells the time of each replaced host's last backup, or 0 if the host is back. */
 	void reportReplaced(Map<String, Long> last) {
 		ask("POST", path("report"), JsonMapper.shared().valueToTree(Map.of("replaced", last)));

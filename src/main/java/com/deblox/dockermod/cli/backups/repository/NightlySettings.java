@@ -72,6 +72,11 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 		return new NightlySettings(folder, variables);
 	}
 
+	/** Returns settings that have only the address of a repository. */
+	public static NightlySettings naming(String repository) {
+		return new NightlySettings(Path.of(FOLDER), Map.of(REPOSITORY, repository));
+	}
+
 	/** Names a repository. The variables of the process override those of the file. */
 	public static NightlySettings at(String repository, @Nullable Path passwordFile, Path folder,
 			CliEnvironment environment) {
@@ -84,12 +89,19 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 	 */
 	public static Map<String, String> toSend(String repository, @Nullable Path passwordFile,
 			CliEnvironment environment) {
-		String prefix = PREFIXES.get(repository.split(":", 2)[0]);
-		Map<String, String> variables = at(repository, passwordFile, Path.of(FOLDER), new TreeMap<>(),
-				given(environment))
-			.variables();
+		Map<String, String> variables = portable(
+				at(repository, passwordFile, Path.of(FOLDER), new TreeMap<>(), given(environment)).variables());
+		variables.remove(REPOSITORY);
+		return variables;
+	}
+
+	/** Selects the variables that open a repository on any machine. */
+	public static Map<String, String> portable(Map<String, String> all) {
+		String prefix = PREFIXES.get(all.getOrDefault(REPOSITORY, "").split(":", 2)[0]);
+		Map<String, String> variables = new TreeMap<>(all);
 		variables.keySet()
-			.removeIf((name) -> !name.equals(PASSWORD) && (prefix == null || !name.matches(prefix + "_.*")));
+			.removeIf((name) -> !List.of(REPOSITORY, PASSWORD).contains(name)
+					&& (prefix == null || !name.matches(prefix + "_.*")));
 		return variables;
 	}
 
@@ -241,18 +253,23 @@ public record NightlySettings(Path folder, Map<String, String> variables) {
 		return this.folder.resolve(FILE);
 	}
 
-	public void write() {
-		StringBuilder text = new StringBuilder(
-				"# Written by 'dockermod backups setup'. To run restic by hand, first run: . " + file() + "\n");
-		this.variables.forEach((name, value) -> {
+	/** Returns lines that a shell can source. */
+	public static String format(Map<String, String> variables) {
+		StringBuilder text = new StringBuilder();
+		variables.forEach((name, value) -> {
 			if (value.contains("\n")) {
 				throw new CommandException(ExitStatus.USAGE,
 						name + " has a line break: remove it, or unset the variable");
 			}
 			text.append("export ").append(name).append('=').append(ShellWord.quote(value)).append('\n');
 		});
+		return text.toString();
+	}
+
+	public void write() {
 		try {
-			PrivateFiles.replace(file(), text.toString());
+			PrivateFiles.replace(file(), "# Written by 'dockermod backups setup'. To run restic by hand, first run: . "
+					+ file() + "\n" + format(this.variables));
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED, file() + " cannot be written (" + TextFormat.reason(ex)

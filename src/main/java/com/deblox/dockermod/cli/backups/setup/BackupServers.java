@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -101,12 +102,29 @@ public record BackupServers(Invocation command, @Nullable Path directory) {
 		List<NodeAddress> silent = new ArrayList<>();
 		return new ClusterServers(this.command).living(silent::add)
 			.flatMapToInt((server) -> server.runIfExists(file(), arguments).stream())
+			.boxed()
 			.findFirst()
+			.or(() -> runWithRecoveryFile(arguments))
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
 					"No server that this command reaches has a repository for backups"
 							+ (silent.isEmpty() ? "" : " (no answer from " + join(silent) + ")")
 							+ ": run 'dockermod backups setup REPOSITORY', with --password-file if the repository exists, "
 							+ "or name another server with --node ssh://USER@HOST"));
+	}
+
+	/** A storage outlives the servers that were set up, and any other one can open it. */
+	private Optional<Integer> runWithRecoveryFile(List<String> arguments) {
+		RecoveryFile file = RecoveryFile.of(this.command);
+		Map<String, String> variables = file.read();
+		String location = variables.get(NightlySettings.REPOSITORY);
+		if (location == null || NightlySettings.naming(location).localFolder().isPresent()) {
+			return Optional.empty();
+		}
+		this.command.err().printNow("No server that answers is set up for backups, so this command uses " + file + ".");
+		SetupServer server = SetupServer
+			.logIn(new ServerCommand(this.command.node().address(), this.command.environment()));
+		new StorageAccess(this.command).await(List.of(server), location);
+		return Optional.of(server.runWith(variables, arguments));
 	}
 
 	/**
@@ -137,7 +155,7 @@ public record BackupServers(Invocation command, @Nullable Path directory) {
 		return (this.directory != null) ? this.directory : Path.of(NightlySettings.FOLDER);
 	}
 
-	Path file() {
+	public Path file() {
 		return new NightlySettings(folder(), Map.of()).file();
 	}
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -19,8 +20,6 @@ import com.deblox.dockermod.cli.backups.archives.BackupOutput;
 import com.deblox.dockermod.cli.backups.cluster.ClusterObjects;
 import com.deblox.dockermod.cli.backups.cluster.NightlyClient;
 import com.deblox.dockermod.cli.backups.repository.NightlySettings;
-import com.deblox.dockermod.cli.backups.repository.Storage;
-import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.ClusterServers;
 import com.deblox.dockermod.cli.connection.Invocation;
 import com.deblox.dockermod.cli.connection.NodeClient;
@@ -34,10 +33,12 @@ import org.jspecify.annotations.Nullable;
  * @param named {@code null} keeps the repository and the credentials that the servers
  * have
  * @param change applies the options of the command
+ * @param file where this machine keeps what opens the repository
  */
-public record ServersSetup(BackupServers servers, @Nullable String named, UnaryOperator<NightlySettings> change) {
+public record ServersSetup(BackupServers servers, @Nullable String named, UnaryOperator<NightlySettings> change,
+		RecoveryFile file) {
 
-	private static final int ENOUGH = 2;
+	public static final int ENOUGH = 2;
 
 	private static final Map<String, String> OPTIONS = new TreeMap<>(
 			Map.of(NightlySettings.TRY, "--try", NightlySettings.LIVE, "--live", NightlySettings.WEEKS, "--keep-weeks",
@@ -46,22 +47,56 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 	public int run(@Nullable Path passwordFile, boolean dryRun) {
 		// a wrong option needs no login
 		settings(Map.of());
-		if (this.named == null) {
-			Map<SetupServer, Map<String, String>> known = logIn();
-			String location = findLocation(known);
-			Map<String, String> given = new TreeMap<>();
-			if (passwordFile != null) {
-				given.putAll(NightlySettings.toSend(location, passwordFile, command().environment()));
-				given.keySet().retainAll(List.of(NightlySettings.PASSWORD));
-			}
-			return run(location, given, known, dryRun);
+		if (this.named != null) {
+			checkLocation(this.named);
 		}
-		if (settingsAt(this.named).localFolder().isPresent() && !this.named.matches("(local:)?/.*")) {
+		List<SetupServer> chosen = run(logIn(), passwordFile, dryRun);
+		if (chosen.size() < Math.min(ENOUGH, new ClusterObjects(command().node()).usableHosts().size())) {
+			throw new CommandException(ExitStatus.PARTIAL, "This command reaches only " + chosen.getFirst()
+					+ ", whose loss would end the backups: add a server to the context with 'dockermod --node ssh://USER@HOST context NAME', and repeat the setup in that context");
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	public static void checkLocation(String location) {
+		if (NightlySettings.naming(location).localFolder().isPresent() && !location.matches("(local:)?/.*")) {
 			throw new CommandException(ExitStatus.USAGE,
-					"The folder " + this.named + " would lie on the servers: write its whole path, as in /srv/backups");
+					"The folder " + location + " would lie on the servers: write its whole path, as in /srv/backups");
 		}
-		return run(this.named, NightlySettings.toSend(this.named, passwordFile, command().environment()), logIn(),
-				dryRun);
+	}
+
+	/**
+	 * Sets up these servers for an installation. Its output can end in the log of a CI
+	 * job, so a new password is made here, and no server prints it.
+	 */
+	public void runOn(List<SetupServer> servers) {
+		Map<SetupServer, Map<String, String>> known = new LinkedHashMap<>();
+		servers.forEach((server) -> known.put(server, server.readSettings(this.servers.file())));
+		String location = this.named;
+		if (location != null && known.values().stream().allMatch(Map::isEmpty) && this.file.readFor(location).isEmpty()
+				&& !NightlySettings.toSend(location, null, command().environment())
+					.containsKey(NightlySettings.PASSWORD)) {
+			this.file.write(Map.of(NightlySettings.REPOSITORY, location, NightlySettings.PASSWORD,
+					UUID.randomUUID().toString()));
+		}
+		run(known, null, false);
+	}
+
+	/** Returns the servers that it has chosen. */
+	private List<SetupServer> run(Map<SetupServer, Map<String, String>> known, @Nullable Path passwordFile,
+			boolean dryRun) {
+		String location = (this.named != null) ? this.named : findLocation(known);
+		Map<String, String> given = new TreeMap<>();
+		if (known.values().stream().allMatch(Map::isEmpty)) {
+			given.putAll(this.file.readFor(location));
+			given.remove(NightlySettings.REPOSITORY);
+		}
+		Map<String, String> ofShell = NightlySettings.toSend(location, passwordFile, command().environment());
+		if (this.named == null) {
+			ofShell.keySet().removeIf((name) -> passwordFile == null || !name.equals(NightlySettings.PASSWORD));
+		}
+		given.putAll(ofShell);
+		return run(location, given, known, dryRun);
 	}
 
 	private String findLocation(Map<SetupServer, Map<String, String>> known) {
@@ -70,6 +105,9 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 			.flatMap((one) -> Stream.ofNullable(one.get(NightlySettings.REPOSITORY)))
 			.distinct()
 			.toList();
+		if (locations.isEmpty()) {
+			locations = Stream.ofNullable(this.file.read().get(NightlySettings.REPOSITORY)).toList();
+		}
 		if (locations.size() != 1) {
 			throw new CommandException(ExitStatus.USAGE,
 					(locations.isEmpty() ? "No server that this command reaches has a repository"
@@ -79,8 +117,8 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 		return locations.getFirst();
 	}
 
-	private int run(String location, Map<String, String> given, Map<SetupServer, Map<String, String>> known,
-			boolean dryRun) {
+	private List<SetupServer> run(String location, Map<String, String> given,
+			Map<SetupServer, Map<String, String>> known, boolean dryRun) {
 		NightlySettings wanted = settingsAt(location);
 		List<SetupServer> chosen = choose(location, known);
 		List<String> arguments = arguments(location, settings(known.getOrDefault(chosen.getFirst(), Map.of())));
@@ -103,18 +141,14 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 			}
 		}
 		if (!dryRun) {
-			awaitAccess(chosen, new Storage(wanted).sshArguments());
+			new StorageAccess(command()).await(chosen, location);
 			setUp(chosen, arguments, given);
 			if (wanted.localFolder().isPresent() && chosen.size() > 1) {
 				output().say(
 						"Unless they share that folder, each has a repository of its own, and 'dockermod backups run' in this context fills them all.");
 			}
 		}
-		if (chosen.size() < Math.min(ENOUGH, new ClusterObjects(command().node()).usableHosts().size())) {
-			throw new CommandException(ExitStatus.PARTIAL, "This command reaches only " + chosen.getFirst()
-					+ ", whose loss would end the backups: add a server to the context with 'dockermod --node ssh://USER@HOST context NAME', and repeat the setup in that context");
-		}
-		return ExitStatus.SUCCESS;
+		return chosen;
 	}
 
 	/** Returns the settings of each host, which can have several logins. */
@@ -153,26 +187,6 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 		return this.servers.withDirectory(words);
 	}
 
-	/** Names the keys of all servers at once. At a terminal, it waits for the user. */
-	private void awaitAccess(List<SetupServer> chosen, List<String> sftp) {
-		while (!sftp.isEmpty()) {
-			List<SetupServer.Refusal> refusals = chosen.stream().flatMap((one) -> one.trySftp(sftp).stream()).toList();
-			if (refusals.isEmpty()) {
-				return;
-			}
-			refusals.forEach((one) -> command().err().printNow(one.reason()));
-			command().err()
-				.printNow(
-						"The storage must accept these keys, as in ~/.ssh/authorized_keys of " + sftp.getLast() + ":");
-			refusals.forEach((one) -> output().say(one.key()));
-			if (!command().environment().terminal()
-					|| !new ClusterNotice(command()).confirms("Have you added them? [y/N] ")) {
-				throw new CommandException(ExitStatus.FAILED,
-						"The servers cannot log in to the storage, so the backups are as before: check its address, add the keys, and repeat the command");
-			}
-		}
-	}
-
 	private void setUp(List<SetupServer> chosen, List<String> arguments, Map<String, String> given) {
 		Map<String, String> variables = given;
 		for (int done = 0; done < chosen.size(); done++) {
@@ -187,7 +201,11 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 			output().say(result.text());
 			if (done == 0) {
 				variables = server.readSettings(this.servers.file());
+				this.file.write(variables);
 			}
+		}
+		if (variables.containsKey(NightlySettings.PASSWORD)) {
+			output().say(this.file.describe());
 		}
 		output().say("The backups are set up on " + BackupServers.join(chosen) + ".");
 	}

@@ -7,18 +7,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.backups.repository.NightlySettings;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
 import com.deblox.dockermod.cli.connection.ServerCommand;
-import com.deblox.dockermod.cli.install.Destination;
-import com.deblox.dockermod.cli.install.Server;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.servers.Destination;
+import com.deblox.dockermod.cli.servers.RootShell;
 
 /**
- * A server during the setup from a laptop. Credentials reach it through standard input,
- * so they are in no process list.
+ * A server that gets the credentials of a repository from a laptop. They reach it through
+ * standard input, so they are in no process list.
  */
-record SetupServer(ServerCommand command, Server shell) {
+public record SetupServer(ServerCommand command, RootShell shell) {
 
 	/** Prints nothing if the storage admits root, and else a key and the error of ssh. */
 	private static final String SFTP_TRIAL = """
@@ -33,12 +34,16 @@ record SetupServer(ServerCommand command, Server shell) {
 			""";
 
 	static SetupServer logIn(ServerCommand command) {
-		return new SetupServer(command, Server.logIn(Destination.parse(command.toString()), command.environment()));
+		return new SetupServer(command, RootShell.logIn(Destination.parse(command.toString()), command.environment()));
+	}
+
+	public static SetupServer of(RootShell shell, CliEnvironment environment) {
+		return new SetupServer(new ServerCommand(shell.destination().address(), environment), shell);
 	}
 
 	/** Returns no variables if it has no setup. */
-	Map<String, String> readSettings(Path file) {
-		String text = this.shell.run("read " + file,
+	public Map<String, String> readSettings(Path file) {
+		String text = this.shell.run("read " + file, "",
 				List.of("sh", "-c", "[ ! -e \"$0\" ] || cat \"$0\"", ServerCommand.pathOf(file)));
 		return NightlySettings.parse(file + " on " + this,
 				text.lines().map(String::strip).filter((line) -> !line.isEmpty() && !line.startsWith("#")).toList());
@@ -49,7 +54,7 @@ record SetupServer(ServerCommand command, Server shell) {
 	 */
 	Optional<Refusal> trySftp(List<String> destination) {
 		List<String> lines = this.shell
-			.run("create an SSH key without a passphrase",
+			.run("create an SSH key without a passphrase", "",
 					Stream.concat(Stream.of("sh", "-c", SFTP_TRIAL, "sh"), destination.stream()).toList())
 			.lines()
 			.map(CliJson::printable)
@@ -65,7 +70,7 @@ record SetupServer(ServerCommand command, Server shell) {
 		variables.forEach((name, value) -> script.append(ServerCommand.quote(List.of("export", name + "=" + value)))
 			.append('\n'));
 		List<String> lines = this.shell
-			.run("set up the backups", List.of("eval", script + this.command.line(arguments) + " 2>&1; echo $?"))
+			.run("set up the backups", "", List.of("eval", script + this.command.line(arguments) + " 2>&1; echo $?"))
 			.lines()
 			.filter((line) -> !line.startsWith(ClusterNotice.START))
 			.toList();
@@ -74,6 +79,16 @@ record SetupServer(ServerCommand command, Server shell) {
 					.limit(lines.size() - 1L)
 					.map((line) -> "\n  " + CliJson.printable(line))
 					.collect(Collectors.joining("", this + ":", "")));
+	}
+
+	/**
+	 * Runs a command with the user's terminal, and lends it the settings of a repository.
+	 * The server stores nothing.
+	 */
+	public int runWith(Map<String, String> variables, List<String> arguments) {
+		return this.command.runWith(this.shell.run("receive the password of the backups",
+				"receive() { file=$(mktemp) && printf %s \"$1\" >\"$file\" && echo \"$file\"; }\n",
+				List.of("receive", NightlySettings.format(variables))), arguments);
 	}
 
 	@Override

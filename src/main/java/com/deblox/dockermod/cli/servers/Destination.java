@@ -1,4 +1,4 @@
-package com.deblox.dockermod.cli.install;
+package com.deblox.dockermod.cli.servers;
 
 import java.util.List;
 import java.util.Objects;
@@ -33,12 +33,12 @@ public record Destination(String login, String port, String networkInterface) {
 				Objects.toString(parts.group(3), ""));
 	}
 
-	static Destination of(NodeAddress address) {
+	public static Destination of(NodeAddress address) {
 		return parse(address.uri().getRawAuthority());
 	}
 
 	/** Fails if no context can hold this login. */
-	NodeAddress address() {
+	public NodeAddress address() {
 		String bracketed = this.login.replaceFirst("(^|@)(\\p{XDigit}*:[\\p{XDigit}:]*)$", "$1[$2]");
 		try {
 			return NodeAddress.parse("ssh://" + new Destination(bracketed, this.port, ""), "The server");

@@ -1,0 +1,120 @@
+package com.deblox.dockermod.cli.install;
+
+import java.nio.file.Path;
+import java.util.List;
+
+import com.deblox.dockermod.docs.Page;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A team that has read only README loses a server, or all of them, and recovers with
+ * nothing but its laptop.
+ */
+@Tag("release-service")
+class DrillLabTests extends AbstractServersLabTests {
+
+	private static final String MORE_SERVICES = """
+			  cache:
+			    image: redis:8
+			    restart: unless-stopped
+			    command: redis-server --appendonly yes
+			    volumes: ["cache:/data"]
+			  files:
+			    image: nginx:1.29-alpine
+			    restart: unless-stopped
+			    volumes: ["uploads:/uploads"]
+			    labels: {dockermod.domain: files.internal}
+			volumes: {data: {}, cache: {}, uploads: {}}""";
+
+	private static final String AWAIT_DATABASE = """
+			for _ in {1..60}; do ! docker exec shop-db-1 pg_isready -h 127.0.0.1 || break; sleep 1; done
+			""";
+
+	private static final String DEPLOY_AND_WRITE = """
+			export DOCKER_CONTEXT=production
+			openssl rand -hex 16 | dockermod secret set PASSWORD
+			says 'files*dockermod.backup*live*Nothing has changed' dockermod deploy
+			sed -i 's/files.internal/&, dockermod.backup: live/' compose.yaml
+			dockermod deploy
+			""" + AWAIT_DATABASE + """
+			docker exec shop-db-1 psql -U postgres -c 'CREATE TABLE kept AS SELECT 4711'
+			docker exec shop-cache-1 redis-cli set kept 4712
+			docker exec shop-files-1 sh -c 'echo 4713 >/uploads/kept'
+			""";
+
+	private static final String DATA_IS_BACK = AWAIT_DATABASE + """
+			says 4711 docker exec shop-db-1 psql -U postgres -c 'TABLE kept'
+			says 4712 docker exec shop-cache-1 redis-cli get kept
+			says 4713 docker exec shop-files-1 cat /uploads/kept
+			""";
+
+	private final Page readme = Page.read(Path.of("README.md"));
+
+	@Test
+	void teamLosesTheServerOfItsDatabaseAfterOneHour() throws Exception {
+		this.lab.run("servers", "3");
+		type(project() + """
+				dockermod cluster install --name production --ingress root@host-a root@host-b admin@host-c | tee ~/installed
+				source ~/.docker/dockermod-backups/production.env
+				[[ $(<~/installed) == *'to /srv/backups each hour'*production.env* && $(<~/installed) != *"$RESTIC_PASSWORD"* ]]
+				unset RESTIC_PASSWORD RESTIC_REPOSITORY
+				""" + DEPLOY_AND_WRITE + """
+				started=$(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1)
+				for host in host-a host-b; do ssh root@$host 'systemctl is-active dockermod-{hourly,nightly}.timer && systemctl start dockermod-hourly'; done
+				[[ $(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1) == "$started" ]]
+				dockermod status
+				says 'no problems' dockermod problems
+				""");
+		this.lab.run("debian-off", "debian1");
+		type("""
+				export DOCKER_CONTEXT=production
+				for _ in {1..60}; do ! says host-a=lost dockermod nodes --format '{{.Name}}={{.State}}' || break; sleep 2; done
+				dockermod nodes recover host-a --yes
+				dockermod --node ssh://root@host-b context production
+				""" + DATA_IS_BACK);
+	}
+
+	@Test
+	void teamLosesItsOnlyServerAndRestoresFromAStorage() throws Exception {
+		this.lab.run("servers", "4");
+		String addKey = "grep ^ssh- ~/keys | ssh root@host-d 'cat >>.ssh/authorized_keys'\n";
+		type(project() + """
+				install="dockermod cluster install --name production --ingress root@host-a"
+				install+=" --backups sftp:root@$(getent hosts host-d | cut -d' ' -f1):/srv/restic"
+				$install >~/keys && exit 1
+				""" + addKey + """
+				$install
+				""" + DEPLOY_AND_WRITE + """
+				ssh root@host-a systemctl start dockermod-hourly
+				unset DOCKER_CONTEXT
+				docker context rm production
+				""");
+		this.lab.run("debian-off", "debian1");
+		type("""
+				dockermod cluster install --prepare root@host-b admin@host-c
+				restore='dockermod --context production cluster restore --first root@host-b --join admin@host-c --interface eth0'
+				$restore --dry-run >~/keys && exit 1
+				""" + addKey + """
+				says 'shop' $restore --dry-run
+				$restore | tee ~/restored
+				source <(grep '^  dockermod ' ~/restored)
+				export DOCKER_CONTEXT=production
+				[[ $(dockermod nodes --quiet | xargs) == 'host-b host-c' ]]
+				""" + DATA_IS_BACK);
+	}
+
+	private String project() {
+		Page.Fence file = this.readme.fences().stream().filter((it) -> it.language().equals("yaml")).findFirst().orElseThrow();
+		return LAB_CA + """
+				curl --data '{"host": "shop.example.com", "addresses": ["'$address'"]}' http://$ca:8055/add-a
+				mkdir ~/shop && cd ~/shop
+				cat >compose.yaml <<'END'
+				""" + String.join("\n", file.text()).replace("volumes: {data: {}}", MORE_SERVICES) + "\nEND\n";
+	}
+
+	private void type(String commands) throws Exception {
+		run(this.readme, List.of(fence(1, FUNCTIONS + commands)));
+	}
+
+}
