@@ -122,7 +122,7 @@
 #    host-labels: [org.testcontainers, devcontainer, com.microsoft.developer.usvc-dev, com.supabase.cli, io.x-k8s.kind,
 #      app=k3d, k3d, created_by.minikube.sigs.k8s.io, name.minikube.sigs.k8s.io]
 #  backups:                        # see docs/backups.md
-#    max-age: 26h                  # a project with data and no newer complete backup is a problem
+#    max-age: 26h                  # data without a newer complete backup is a problem, even after 'backups disable'
 #    dump-time: 2h                 # for the dump of a database, and for its load
 #    stop-time: 15m                # the longest time for which a backup keeps containers stopped
 #  traffic:

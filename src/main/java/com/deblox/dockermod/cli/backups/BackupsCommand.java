@@ -169,12 +169,12 @@ public final class BackupsCommand implements Callable<Integer> {
 	}
 
 	@Command(
-			description = "Stops the nightly and hourly backups of this host, or over ssh of all servers. The cluster expects none until a host runs one again. The repository and its settings stay.")
+			description = "Stops the nightly and hourly backups of this host, or over ssh of all servers. The cluster then wants none, also if it never had a setup, so data without a backup is no problem until a host runs one again. The repository and its settings stay.")
 	int disable(@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		NightlyClient client = new NightlyClient(this.parent::node);
 		if (servers().haveTheSetup()) {
 			return servers().runOnEach(List.of("backups", "disable", "--dry-run=" + dryRun), () -> {
-				if (!dryRun && !client.clusterId().isEmpty()) {
+				if (!dryRun) {
 					client.expect(false);
 				}
 				return say("No server that this command reaches makes backups, and the cluster "
@@ -188,10 +188,10 @@ public final class BackupsCommand implements Callable<Integer> {
 		boolean hadTimer = new BackupTimers(this.parent.environment()).disable(folder());
 		if (isKnown) {
 			client.reportDisabled();
-			client.expect(false);
 		}
+		client.expect(false);
 		return say("The cluster expects no nightly backup"
-				+ (hadTimer ? ", and this host makes none." : ". Remove it from cron."));
+				+ (hadTimer ? ", and this host makes none." : isKnown ? ". Remove it from cron." : "."));
 	}
 
 	@Command(

@@ -6,7 +6,6 @@ import java.time.Duration;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
-import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.databases.OpenDatabaseCheck;
 import com.deblox.dockermod.features.backups.databases.ServerMounts;
 import com.deblox.dockermod.features.backups.images.BackupImages;
@@ -16,6 +15,8 @@ import com.deblox.dockermod.features.backups.journal.StaleProxies;
 import com.deblox.dockermod.features.backups.records.BackupRecord;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.backups.records.BackupSubjects;
+import com.deblox.dockermod.features.backups.records.HeldData;
+import com.deblox.dockermod.features.backups.records.OverdueBackups;
 import com.deblox.dockermod.features.backups.restore.ArchiveTransfer;
 import com.deblox.dockermod.features.backups.restore.DataOnlyRestore;
 import com.deblox.dockermod.features.backups.restore.DumpLoader;
@@ -38,6 +39,8 @@ import com.deblox.dockermod.features.backups.save.LostData;
 import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -52,18 +55,28 @@ import org.springframework.context.annotation.Import;
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
 		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, NightlyStopCheck.class,
-		StaleProxies.class, Fallbacks.class })
+		StaleProxies.class, HeldData.class, OverdueBackups.class })
 class BackupsConfiguration {
 
+	private static final Logger logger = LoggerFactory.getLogger(BackupsConfiguration.class);
+
 	@Bean
-	BackupRecords backupRecords(DurableMaps maps, BackupSubjects subjects, BackupProperties properties, Clock clock) {
+	BackupRecords backupRecords(DurableMaps maps, BackupSubjects subjects, Clock clock) {
 		return new BackupRecords(maps.openBackedUp("backups", BackupRecord.class, BackupRecords::outlivesHosts),
-				subjects, properties.maxAge(), clock);
+				subjects, clock);
 	}
 
 	@Bean
 	BackgroundTask backedUpProjects(BackupRecords records) {
 		return BackgroundTask.of("backed-up-projects", records::followProjects).every(Duration.ofSeconds(5)).start();
+	}
+
+	@Bean
+	BackgroundTask projectsWithData(HeldData data) {
+		return BackgroundTask.of("projects-with-data", data::follow)
+			.every(Duration.ofSeconds(10))
+			.onFailure((ex) -> logger.debug("The projects with data are not up to date: {}", ex.toString()))
+			.start();
 	}
 
 }

@@ -74,7 +74,7 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 	}
 
 	private static BackupRecord changed(BackupRecord last, long used, BackupRecord.@Nullable Setup setup) {
-		return new BackupRecord(last.subject(), 0, used, "", null, null, null, setup);
+		return BackupRecord.ofSetup(last.subject(), used, setup);
 	}
 
 	private BackupRecord.Setup changed(BackupRecord.Setup before, JsonNode fields, long now) {

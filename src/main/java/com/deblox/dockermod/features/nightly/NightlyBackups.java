@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.nightly;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.placement.HostSuccessors;
 import com.deblox.dockermod.features.backups.records.BackupRecord;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.records.OverdueBackups;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
 
@@ -30,9 +30,6 @@ import com.deblox.dockermod.features.problems.ProblemSource;
  * ended. Thread-safe.
  */
 public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) implements ProblemSource, HostSuccessors {
-
-	/** A day, the hour of a change to winter time, and an hour for a slower run. */
-	private static final Duration OVERDUE = Duration.ofHours(26);
 
 	/**
 	 * Returns the id in the cluster's snapshots, or an empty string before the first
@@ -43,7 +40,25 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		return (nightly != null) ? nightly.cluster() : "";
 	}
 
+	/**
+	 * Declining gives a cluster no id, with which it could no longer take that of a lost
+	 * one.
+	 */
 	void expect(boolean expected) {
+		this.records.setDeclined(!expected);
+		if (expected || !clusterId().isEmpty()) {
+			setExpected(expected);
+		}
+	}
+
+	/** Returns {@code expected}, {@code declined}, or {@code undecided}. */
+	String state() {
+		BackupRecord.Nightly nightly = this.records.get(BackupSubject.CLUSTER).nightly();
+		return (nightly != null && nightly.expected()) ? "expected"
+				: this.records.isDeclined() ? "declined" : "undecided";
+	}
+
+	private void setExpected(boolean expected) {
 		BackupRecord.Nightly known = this.records.get(BackupSubject.CLUSTER).nightly();
 		if (known != null && known.expected() == expected) {
 			return;
@@ -84,7 +99,7 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 		added.values().forEach(this.nodes::get);
 		// a cluster whose backups are files has no record yet
 		if (clusterId().isEmpty()) {
-			expect(false);
+			setExpected(false);
 		}
 		cluster().decide(nightly((before) -> {
 			Map<String, String> all = new TreeMap<>(before.successors());
@@ -159,10 +174,10 @@ public record NightlyBackups(BackupRecords records, Nodes nodes, Clock clock) im
 			return List.of();
 		}
 		Instant ended = Instant.ofEpochMilli(last.changed());
-		if (!ended.plus(OVERDUE).isAfter(this.clock.instant())) {
-			return problem(Problem.Kind.BACKUP_OVERDUE, ended.plus(OVERDUE), "no nightly backup has ended since "
-					+ ended.truncatedTo(ChronoUnit.MINUTES)
-					+ ": read 'journalctl -u dockermod-nightly' on its host, or run 'dockermod backups setup' on another one",
+		if (!ended.plus(OverdueBackups.NIGHT).isAfter(this.clock.instant())) {
+			return problem(Problem.Kind.BACKUP_OVERDUE, ended.plus(OverdueBackups.NIGHT),
+					"no nightly backup has ended since " + ended.truncatedTo(ChronoUnit.MINUTES)
+							+ ": read 'journalctl -u dockermod-nightly' on its host, or run 'dockermod backups setup' on another one",
 					"");
 		}
 		return last.error().isEmpty() ? List.of() : problem(Problem.Kind.BACKUP_FAILED, ended,

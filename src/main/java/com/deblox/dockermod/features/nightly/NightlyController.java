@@ -66,9 +66,10 @@ class NightlyController {
 	@GetMapping("/cluster/backups/nightly")
 	Map<String, Object> show(HttpServletRequest request) {
 		administrator(request);
-		return Map.of("cluster", this.nightly.clusterId(), "successors", this.nightly.successors(), "restored",
-				this.nightly.records().restored(), "recovery", this.nightly.recovery(), "dockerInstance",
-				this.setups.self(), "hosts", this.setups.describe(), "clusterHosts", this.replaced.describe());
+		return Map.of("cluster", this.nightly.clusterId(), "state", this.nightly.state(), "successors",
+				this.nightly.successors(), "restored", this.nightly.records().restored(), "recovery",
+				this.nightly.recovery(), "dockerInstance", this.setups.self(), "hosts", this.setups.describe(),
+				"clusterHosts", this.replaced.describe());
 	}
 
 	@PostMapping("/cluster/backups/nightly")

@@ -34,7 +34,7 @@ class BackupSetupsTests {
 
 	private final MemoryMap<BackupRecord> memory = new MemoryMap<>();
 
-	private final BackupRecords records = spy(new BackupRecords(this.memory.map, mock(), null, Released.CLOCK));
+	private final BackupRecords records = spy(new BackupRecords(this.memory.map, mock(), Released.CLOCK));
 
 	private final Nodes nodes = mock();
 

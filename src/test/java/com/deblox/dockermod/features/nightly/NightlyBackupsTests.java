@@ -60,6 +60,27 @@ class NightlyBackupsTests {
 	}
 
 	@Test
+	void clusterWithoutASetupRemembersItsRefusalUntilASetupAndGetsNoId() {
+		at(0).addSuccessors(Map.of());
+		assertThat(at(0).state()).as("after a recovery from files").isEqualTo("undecided");
+		on(this.there, 0).expect(false);
+		NightlyBackups later = on(this.there, 24 * 365);
+		this.there.tidy();
+		assertThat(later.state()).isEqualTo("declined");
+		assertThat(later.clusterId()).isEmpty();
+		assertThat(this.there.map.copy().all().keySet()).allMatch(BackupRecords::outlivesHosts);
+		later.expect(true);
+		assertThat(later.state()).isEqualTo("expected");
+	}
+
+	@Test
+	void setupThroughANodeOfTheReleaseEndsARefusal() {
+		at(0).expect(false);
+		writeAsRelease(1, Map.of(), List.of());
+		assertThat(at(2).records().isDeclined()).isFalse();
+	}
+
+	@Test
 	void restoredClusterShowsNoOldFailureAndStillExpectsANight() {
 		at(0).expect(true);
 		at(1).ended("no storage");
@@ -200,7 +221,7 @@ class NightlyBackupsTests {
 		Clock clock = Clock.offset(Released.CLOCK, Duration.ofHours(hour));
 		side.clock = clock;
 		given(this.nodes.self()).willReturn(new NodeName("a"));
-		return new NightlyBackups(new BackupRecords(side.map, mock(), null, clock), this.nodes, clock);
+		return new NightlyBackups(new BackupRecords(side.map, mock(), clock), this.nodes, clock);
 	}
 
 }

@@ -27,7 +27,7 @@ class ReplacedHostsTests {
 
 	private final MemoryMap<BackupRecord> memory = new MemoryMap<>();
 
-	private final BackupRecords records = new BackupRecords(this.memory.map, mock(), null, Released.CLOCK);
+	private final BackupRecords records = new BackupRecords(this.memory.map, mock(), Released.CLOCK);
 
 	private final LostParts parts = mock();
 

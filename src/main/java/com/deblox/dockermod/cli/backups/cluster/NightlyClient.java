@@ -53,7 +53,18 @@ public final class NightlyClient {
 		return CliJson.text(show(), "cluster");
 	}
 
-	/** Says whether a backup is due each night, and returns the cluster's id. */
+	/** Whether the cluster has a setup, or somebody has declined backups. */
+	public boolean isDecided() {
+		JsonNode nightly = show();
+		// an older node has no state
+		return nightly.has("state") ? !CliJson.text(nightly, "state").equals("undecided")
+				: !CliJson.text(nightly, "cluster").isEmpty();
+	}
+
+	/**
+	 * Says whether a backup is due each night, or the cluster wants none, and returns the
+	 * cluster's id.
+	 */
 	public String expect(boolean expected) {
 		return CliJson.text(ask("POST", path("nightly").with("expected", String.valueOf(expected)), null), "cluster");
 	}

@@ -20,16 +20,26 @@ import org.jspecify.annotations.Nullable;
  * @param nightly only in the records of the kind of {@link BackupSubject#CLUSTER}
  * @param setup only in the record of a host that makes backups, which older nodes pass on
  * unread
+ * @param data only in the record of a project on one host, which they pass on, too
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
-		@Nullable Restore restore, @Nullable Nightly nightly, @Nullable Setup setup) implements DurableMap.Value {
+		@Nullable Restore restore, @Nullable Nightly nightly, @Nullable Setup setup,
+		@Nullable Data data) implements DurableMap.Value {
 
 	private static final int LONGEST_TEXT = 1000;
 
 	public BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
 			@Nullable Restore restore, @Nullable Nightly nightly) {
-		this(subject, changed, completed, error, daemon, restore, nightly, null);
+		this(subject, changed, completed, error, daemon, restore, nightly, null, null);
+	}
+
+	public static BackupRecord ofSetup(BackupSubject host, long used, @Nullable Setup setup) {
+		return new BackupRecord(host, 0, used, "", null, null, null, setup, null);
+	}
+
+	static BackupRecord ofData(BackupSubject key, @Nullable Data data) {
+		return new BackupRecord(key, 0, 0, "", null, null, null, null, data);
 	}
 
 	BackupRecord on(@Nullable String daemon) {
@@ -151,6 +161,15 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 			saved = Objects.requireNonNullElse(saved, Map.of());
 		}
 
+	}
+
+	/**
+	 * The data of a project on one host.
+	 *
+	 * @param since when the project first had some there
+	 * @param present whether it still has
+	 */
+	public record Data(long since, boolean present) {
 	}
 
 	/** The project as which a nightly run tries one backup. */

@@ -5,9 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -32,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Remembers on all nodes how the last backup of each subject has ended, and finds the
- * backups that are missing. Thread-safe.
+ * backups that have failed. Thread-safe.
  */
 public final class BackupRecords implements LastBackups, ProjectRecords, ProblemSource {
 
@@ -47,25 +45,21 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	/** For this time, the record of a subject that is gone waits for its restore. */
 	private static final Duration KEPT = Duration.ofDays(90);
 
+	/** It has a record of its own, because older nodes would drop a new field. */
+	private static final BackupSubject DECLINED = new BackupSubject(BackupSubject.CLUSTER.kind(), "declined", "", "");
+
 	private final DurableMap<BackupRecord> map;
 
 	private final BackupSubjects subjects;
 
-	private final @Nullable Duration maxAge;
-
 	private final Clock clock;
 
-	private final Instant began;
-
-	public BackupRecords(DurableMap<BackupRecord> map, BackupSubjects subjects, @Nullable Duration maxAge,
-			Clock clock) {
+	public BackupRecords(DurableMap<BackupRecord> map, BackupSubjects subjects, Clock clock) {
 		this.map = map;
 		this.subjects = subjects;
-		this.maxAge = maxAge;
 		this.clock = clock;
-		this.began = clock.instant();
 		map.expire((last) -> last.nightly() == null && last.changed() < clock.millis() - KEPT.toMillis()
-				&& subjects.find(last.subject()).isEmpty());
+				&& (last.data() == null || !last.data().present()) && subjects.find(last.subject()).isEmpty());
 	}
 
 	/** Whether an entry is in the backup of the cluster. */
@@ -115,6 +109,21 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 		}
 		else {
 			amend(subject, change);
+		}
+	}
+
+	/** Whether somebody has said that the cluster wants no backups. */
+	public boolean isDeclined() {
+		BackupRecord.Nightly answer = get(DECLINED).nightly();
+		BackupRecord.Nightly nightly = get(BackupSubject.CLUSTER).nightly();
+		// a setup through an older node changes only the record of the cluster
+		return answer != null && !answer.expected() && (nightly == null || !nightly.expected());
+	}
+
+	public synchronized void setDeclined(boolean isDeclined) {
+		BackupRecord.Nightly answer = get(DECLINED).nightly();
+		if (isDeclined != (answer != null && !answer.expected())) {
+			write(DECLINED, (last) -> last.with(BackupRecord.Nightly.blank("").expecting(!isDeclined)));
 		}
 	}
 
@@ -197,8 +206,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	 */
 	public List<String> findLost() {
 		return lost()
-			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and "
-					+ describe(last.subject(), last)
+			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and " + describe(last)
 					+ ": restore it, or give it up with 'dockermod backups create --forget "
 					+ last.subject().project().asArguments() + "'")
 			.sorted()
@@ -230,6 +238,9 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.filter((last) -> last.daemon() != null && last.subject().project().equals(project))
 			.toList()
 			.forEach((last) -> this.map.amend(last, last.on(null)));
+		ofKind(HeldData.KIND).stream()
+			.filter((last) -> last.data() != null && last.subject().project().equals(project))
+			.forEach((last) -> this.map.write(BackupRecord.ofData(last.subject(), null)));
 	}
 
 	private Stream<BackupRecord> lost() {
@@ -261,39 +272,24 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 				last.error().isEmpty() ? null : last.error(), last.untried().isEmpty() ? null : last.untried());
 	}
 
-	/** Returns the backups that have failed or are too old, from memory. */
+	/** Returns the backups and the trials that have failed, from memory. */
 	@Override
 	public List<Problem> problems() {
-		Map<BackupSubject, Problem> missing = new HashMap<>();
-		this.map.copy()
+		return this.map.copy()
 			.all()
 			.values()
 			.stream()
-			.filter((last) -> !last.error().isEmpty())
-			.forEach(
-					(last) -> this.subjects.find(last.subject())
-						.ifPresent((found) -> missing.put(last.subject(),
-								Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
-										last.subject().owner(), Instant.ofEpochMilli(last.changed()),
-										describe(last.subject(), last)
-												+ ": fix the error, and repeat 'dockermod backups create'",
-										last.error()))));
-		Duration maxAge = this.maxAge;
-		if (maxAge != null) {
-			for (BackupSubjects.Found project : this.subjects.projects()) {
-				BackupRecord last = this.map.copy().get(project.subject().key());
-				Instant due = (last != null && last.completed() > 0)
-						? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
-				if (!due.isAfter(this.clock.instant()) && project.hasData() && !isCopy(project.subject())) {
-					missing.putIfAbsent(project.subject(), Problem.of(Problem.Kind.BACKUP_OVERDUE, project.home(),
-							project.subject().title(), project.subject().owner(), due,
-							describe(project.subject(), last) + ": check what runs 'dockermod backups create'", ""));
-				}
-			}
-		}
-		return Stream
-			.concat(missing.values().stream(), this.map.copy().all().values().stream().flatMap(this::failedRestore))
+			.flatMap((last) -> Stream.concat(failedBackup(last), failedRestore(last)))
 			.toList();
+	}
+
+	private Stream<Problem> failedBackup(BackupRecord last) {
+		return last.error().isEmpty() ? Stream.empty()
+				: this.subjects.find(last.subject())
+					.stream()
+					.map((found) -> Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
+							last.subject().owner(), Instant.ofEpochMilli(last.changed()),
+							describe(last) + ": fix the error, and repeat 'dockermod backups create'", last.error()));
 	}
 
 	private Stream<Problem> failedRestore(BackupRecord last) {
@@ -316,8 +312,9 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 					restore.error()));
 	}
 
-	private static String describe(BackupSubject subject, @Nullable BackupRecord last) {
-		return (last == null || last.completed() == 0) ? subject.title() + " has no complete backup"
+	static String describe(BackupRecord last) {
+		BackupSubject subject = last.subject();
+		return (last.completed() == 0) ? subject.title() + " has no complete backup"
 				: "the last complete backup of " + subject.title() + " is from "
 						+ Instant.ofEpochMilli(last.completed()).truncatedTo(ChronoUnit.MINUTES);
 	}

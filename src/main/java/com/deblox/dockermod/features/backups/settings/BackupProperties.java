@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings of backups.
  *
  * @param maxAge the age at which the last complete backup of a project with data is a
- * problem, such as 26h for nightly backups. Without it, only a failed backup is one
+ * problem, if your own script makes the backups. It also holds after 'dockermod backups
+ * disable'. Without it, that age is 26 hours
  * @param dumpTime the longest time for the command that dumps a database, and for the one
  * that loads it
  * @param stopTime the longest time for which a backup keeps containers stopped. Then they

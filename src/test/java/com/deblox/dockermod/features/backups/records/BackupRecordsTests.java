@@ -86,37 +86,24 @@ class BackupRecordsTests {
 	}
 
 	@Test
-	void projectWithDataIsMissingWithoutARecentBackup() {
-		add("shop", "a", "a", "shop_data");
-		add("site", "a", "a", "site_dockermod-files", "/var/run/docker.sock");
-		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
-		recordsAt(0).note(SHOP, "");
-		assertThat(recordsAt(25).problems()).isEmpty();
-		assertThat(recordsAt(27).problems()).extracting(Problem::reason)
-			.containsExactly(
-					"the last complete backup of shop is from 2030-01-01T00:00:00Z: check what runs 'dockermod backups create'");
-		this.containers.clear();
-		assertThat(recordsAt(27).problems()).isEmpty();
-	}
-
-	@Test
 	void backupOfOneHostCountsOnlyIfThatHasTheWholeProject() {
 		MoveOrder part = new MoveOrder("project", "shop", null, null, "a", List.of(), false);
 		add("shop", "a", "a", "shop_data");
 		add("shop", "b", "a", "shop_more");
 		recordsAt(0).note(part, "");
-		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
+		assertThat(this.memory.map.copy().all()).isEmpty();
 		this.containers.removeLast();
 		add("shop", "b", "b", "shop_data");
 		recordsAt(0).note(part, "");
-		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop on b");
+		assertThat(this.memory.map.copy().all().values()).map((last) -> last.subject().title())
+			.containsExactly("shop on a");
 	}
 
 	@Test
 	void projectStaysOneWhileItsHostsLearnOfTheNewHome() {
 		add("shop", "a", GONE.value(), "shop_data");
 		add("shop", "b", "a", "shop_more");
-		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
+		assertThat(recordsAt(0).withDataOn(new NodeName("b"))).map(BackupSubject::title).containsExactly("shop");
 	}
 
 	@Test
@@ -197,7 +184,7 @@ class BackupRecordsTests {
 		this.memory.clock = Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)),
 				ZoneOffset.UTC);
 		return new BackupRecords(this.memory.map, new BackupSubjects(this.cluster, index, this.resources,
-				new ProjectDirectory(homes, this.records), mock()), Duration.ofHours(26), this.memory.clock);
+				new ProjectDirectory(homes, this.records), mock()), this.memory.clock);
 	}
 
 }
