@@ -68,6 +68,49 @@ empty() {
   done
 }
 
+# origins TREE... prints a record for each tree: "files" or "none", its time of birth, its device, and its file system. The record is empty
+# if the tree does not exist.
+origins() {
+  local tree kind device inner files here
+  here=$(pwd -P)
+  for tree; do
+    if [[ -e $tree ]]; then
+      files=$(find "$tree" -name lost+found -prune -o ! -type d ! -type s -printf files -quit 2>/dev/null) || true
+      locate self "${here%/}/$tree"
+      kind=$(stat -f -c %t -- "$tree")
+      # Only ext4 and Btrfs take their id from the disk. XFS takes it from the device, whose number can change at each boot. So
+      # for the others, the tree's path within its file system must do, which differs once a mount on the way is missing.
+      [[ $kind != ef53 && $kind != 9123683e ]] || inner=$(stat -f -c %i -- "$tree")
+      printf %s "${files:-none} $(stat -c %.9W -- "$tree") $device $kind:$inner"
+    fi
+    printf '\0'
+  done
+}
+
+# devices PID PATH... prints a record with the device that each process has mounted at a path. It is empty without such a mount.
+devices() {
+  local device inner
+  while (($#)); do
+    locate "$1" "$2" exactly 2>/dev/null || true
+    printf '%s\0' "$device"
+    shift 2
+  done
+}
+
+# locate PID PATH [exactly] sets "device" and "inner" to the file system in which a process finds a path, and to the path within it.
+locate() {
+  local number root point longest=0
+  device='' inner=''
+  while read -r _ _ number root point _; do
+    printf -v root %b "${root//\\/\\0}"
+    printf -v point %b "${point//\\/\\0}"
+    point=${point%/}
+    if [[ $2 == "$point" || (-z ${3-} && $2 == "$point"/*) ]] && ((${#point} >= longest)); then
+      longest=${#point} device=$number inner=${root%/}${2#"$point"}
+    fi
+  done <"/proc/$1/mountinfo"
+}
+
 # Runs find with an action in one tree, without the paths that are left out.
 walk() {
   find "$1" -ignore_readdir_race \( "${PRUNED[@]}" \) -prune -o "${@:2}"

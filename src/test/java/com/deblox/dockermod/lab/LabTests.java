@@ -104,6 +104,12 @@ public abstract class LabTests {
 						+ project.path("dockerInstance").asString() + (owner.isEmpty() ? "" : "&owner=" + owner));
 			}
 		}
+		forgetMounts();
+	}
+
+	/** A backup would miss the data that an earlier volume of the same name had. */
+	public static void forgetMounts() {
+		node1.send("DELETE", "/cluster/backups/mounts");
 	}
 
 	/** Removes all containers, on all hosts at the same time. */

@@ -194,6 +194,7 @@ public final class MoveLab {
 			lab.engines().forEach(LabDaemon::clear);
 			removeTools();
 		}
+		LabTests.forgetMounts();
 	}
 
 	/**

@@ -89,7 +89,7 @@ public final class BackupCommand implements Callable<Integer> {
 	private boolean verify;
 
 	@Option(names = "--forget",
-			description = "Give up the data that the project NAME has lost with a host, so that it can start empty, and no backup misses it. This deletes nothing")
+			description = "Give up the data of NAME that has vanished, or that was lost with a host, so that it can start empty, and no backup misses it. This deletes nothing")
 	private boolean forget;
 
 	private List<String> errors = List.of();
@@ -135,12 +135,12 @@ public final class BackupCommand implements Callable<Integer> {
 	private int forget() {
 		if (this.name.isEmpty() || this.all || this.verify || this.dryRun || !this.output.equals("-")) {
 			throw new CommandException(ExitStatus.USAGE,
-					"--forget makes no backup: name only a project, and its --owner if it has one");
+					"--forget makes no backup: name only what has lost data, and its --owner if it has one");
 		}
 		this.parent.node()
 			.exchange("POST", DockerPath.of("cluster", "backups", "forget"), this.subject.toOrder(this.name),
 					DryRun.TIME);
-		this.parent.out().printNow("The backups no longer miss " + this.name + ".");
+		this.parent.out().printNow("The backups no longer miss what " + this.name + " has lost.");
 		return ExitStatus.SUCCESS;
 	}
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.features.backups.records.BackupRecord;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.backups.records.BackupSubjects;
 import com.deblox.dockermod.features.backups.records.HeldData;
+import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.backups.records.OverdueBackups;
 import com.deblox.dockermod.features.backups.restore.ArchiveTransfer;
 import com.deblox.dockermod.features.backups.restore.DataOnlyRestore;
@@ -38,10 +39,11 @@ import com.deblox.dockermod.features.backups.save.ExpectedData;
 import com.deblox.dockermod.features.backups.save.LostData;
 import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
+import com.deblox.dockermod.features.backups.save.VanishedData;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -55,7 +57,7 @@ import org.springframework.context.annotation.Import;
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
 		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, NightlyStopCheck.class,
-		StaleProxies.class, HeldData.class, OverdueBackups.class })
+		StaleProxies.class, Fallbacks.class, HeldData.class, OverdueBackups.class, MountMemory.class, VanishedData.class })
 class BackupsConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(BackupsConfiguration.class);

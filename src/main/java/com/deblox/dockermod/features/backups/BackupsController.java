@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.losses.LostParts;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
 import com.deblox.dockermod.features.backups.restore.RestoreProgress;
 import com.deblox.dockermod.features.backups.save.BackupMode;
@@ -39,6 +40,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.propertyeditors.StringArrayPropertyEditor;
 import org.springframework.web.bind.WebDataBinder;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -64,10 +66,13 @@ class BackupsController {
 
 	private final LostParts lost;
 
+	private final MountMemory mounts;
+
 	private final Observations observations;
 
 	BackupsController(Backups backups, RestoreForwarder restores, BackupRecords records, Observations observations,
-			LostParts lost) {
+			LostParts lost, MountMemory mounts) {
+		this.mounts = mounts;
 		this.lost = lost;
 		this.records = records;
 		this.restores = restores;
@@ -150,12 +155,22 @@ class BackupsController {
 		MoveOrder order = MovesController.order(request, "", MoveOrder::readBackup);
 		this.backups.checkRights(ObservedRequests.context(request));
 		ProjectName project = ProjectName.of(order.owner(), order.name());
-		if (this.lost.giveUp(project)) {
+		boolean isAccepted = this.mounts.accept(order);
+		if (!order.kind().equals(MoveOrder.VOLUME) && this.lost.giveUp(project)) {
 			this.records.forget(project);
+			this.mounts.forget(project);
 		}
-		else {
+		else if (!isAccepted) {
 			this.records.forget(order);
+			this.mounts.forget(project);
 		}
+		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+	}
+
+	@DeleteMapping("/cluster/backups/mounts")
+	void forgetMounts(HttpServletRequest request, HttpServletResponse response) {
+		this.backups.checkRights(ObservedRequests.context(request));
+		this.mounts.forgetAll();
 		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
 	}
 

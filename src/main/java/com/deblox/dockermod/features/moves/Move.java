@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -24,6 +25,7 @@ import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -345,6 +347,10 @@ final class Move {
 	}
 
 	private void finish(MoveJournal journal) {
+		List<String> sources = Stream
+			.concat(journal.volumes().stream(), journal.folders().stream().map(MovedFolder::path))
+			.toList();
+		this.parts.listeners().forEach((one) -> one.moved(this.source.name(), this.target.name(), sources));
 		String project = journal.subject().project();
 		if (!project.isEmpty()) {
 			this.parts.claims().moved(project, this.target.name(), journal.context());
@@ -382,7 +388,7 @@ final class Move {
 	 * @param projects keeps the stored files and the history
 	 */
 	record Parts(DataHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects,
-			Lifecycle lifecycle) {
+			Lifecycle lifecycle, List<MoveListener> listeners) {
 	}
 
 }

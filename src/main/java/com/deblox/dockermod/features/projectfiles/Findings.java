@@ -18,6 +18,8 @@ public final class Findings {
 
 	private final Map<Fact, Standing> all = new LinkedHashMap<>();
 
+	private final Set<Emptied> emptied = new LinkedHashSet<>();
+
 	/**
 	 * Adds a finding.
 	 * @param text says what is wrong, and then how to fix it
@@ -34,6 +36,17 @@ public final class Findings {
 
 	public void addAll(Findings other) {
 		other.all.forEach(this.all::putIfAbsent);
+		this.emptied.addAll(other.emptied);
+	}
+
+	/** Reports that a service would not find its data at a path. */
+	public void reportEmptied(Emptied mount, String text) {
+		report(FindingKind.EMPTY_STORAGE, text);
+		this.emptied.add(mount);
+	}
+
+	public Set<Emptied> emptied() {
+		return Set.copyOf(this.emptied);
 	}
 
 	public boolean has(Fact fact) {
@@ -82,6 +95,10 @@ public final class Findings {
 
 		OBJECTION, PROBLEM, WARNING, ACCEPTED
 
+	}
+
+	/** A path at which a service has had its data. */
+	public record Emptied(String service, String path) {
 	}
 
 }

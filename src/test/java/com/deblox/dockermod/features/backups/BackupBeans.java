@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
 
 import org.springframework.beans.BeanUtils;
@@ -19,7 +20,7 @@ import static org.mockito.Mockito.mock;
 public final class BackupBeans {
 
 	private final List<Object> beans = new ArrayList<>(
-			List.of(new BackupProperties(null, Duration.ofHours(1), Duration.ofHours(1))));
+			List.of(new BackupProperties(null, Duration.ofHours(1), Duration.ofHours(1)), mock(MountMemory.class)));
 
 	public BackupBeans(Object... given) {
 		this.beans.addAll(List.of(given));

@@ -82,6 +82,7 @@ public record DeployLab(Path folder, LabNode node) {
 		// as in the shell of a person
 		Dockermod.run(this.node, Map.of("USER", "alice"), "projects", "remove", "shop");
 		LabTests.lab.engines().forEach(LabDaemon::clear);
+		LabTests.forgetMounts();
 		// a home that was given up can have returned
 		Lab.NODES.forEach((home) -> this.node.send("DELETE", "/cluster/projects/shop/files?node=" + home));
 	}

@@ -41,6 +41,7 @@ import com.deblox.dockermod.core.tokens.TokenFixtures;
 import com.deblox.dockermod.features.audit.AuditFixtures;
 import com.deblox.dockermod.features.audit.ClusterAudit;
 import com.deblox.dockermod.features.backups.records.BackupRecords;
+import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.backups.restore.RestoreForwarder;
 import com.deblox.dockermod.features.backups.save.Backups;
 import com.deblox.dockermod.features.deploys.ComposeFixtures;
@@ -106,7 +107,7 @@ import static org.mockito.Mockito.mock;
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
 @MockitoBean(types = { NightlyBackups.class, BackupSetups.class, ReplacedHosts.class, RunLease.class, CopyRemoval.class,
-		LossReport.class, LostParts.class, Branches.class })
+		LossReport.class, LostParts.class, Branches.class, MountMemory.class })
 public abstract class ServedApi {
 
 	/** Selects the caller, in the form that nodes send to each other. */

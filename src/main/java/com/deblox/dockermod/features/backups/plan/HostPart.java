@@ -34,6 +34,11 @@ public record HostPart(String node, Map<String, String> volumes, Map<String, Str
 		return this.replaced.stream().filter((source) -> source.startsWith("/")).toList();
 	}
 
+	/** Returns the names of the volumes, and the paths of the folders. */
+	public List<String> sources() {
+		return Stream.concat(this.volumes.keySet().stream(), this.folders.keySet().stream()).toList();
+	}
+
 	/** Returns its places in the archive. */
 	public List<String> trees() {
 		return Stream

@@ -21,25 +21,30 @@ import org.jspecify.annotations.Nullable;
  * @param setup only in the record of a host that makes backups, which older nodes pass on
  * unread
  * @param data only in the record of a project on one host, which they pass on, too
+ * @param mounts only in the records of {@link MountMemory}, which they pass on, too
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
-		@Nullable Restore restore, @Nullable Nightly nightly, @Nullable Setup setup,
-		@Nullable Data data) implements DurableMap.Value {
+		@Nullable Restore restore, @Nullable Nightly nightly, @Nullable Setup setup, @Nullable Data data,
+		@Nullable List<MountFacts> mounts) implements DurableMap.Value {
 
 	private static final int LONGEST_TEXT = 1000;
 
 	public BackupRecord(BackupSubject subject, long changed, long completed, String error, @Nullable String daemon,
 			@Nullable Restore restore, @Nullable Nightly nightly) {
-		this(subject, changed, completed, error, daemon, restore, nightly, null, null);
+		this(subject, changed, completed, error, daemon, restore, nightly, null, null, null);
 	}
 
 	public static BackupRecord ofSetup(BackupSubject host, long used, @Nullable Setup setup) {
-		return new BackupRecord(host, 0, used, "", null, null, null, setup, null);
+		return new BackupRecord(host, 0, used, "", null, null, null, setup, null, null);
 	}
 
 	static BackupRecord ofData(BackupSubject key, @Nullable Data data) {
-		return new BackupRecord(key, 0, 0, "", null, null, null, null, data);
+		return new BackupRecord(key, 0, 0, "", null, null, null, null, data, null);
+	}
+
+	static BackupRecord ofMounts(BackupSubject key, List<MountFacts> mounts) {
+		return new BackupRecord(key, 0, 0, "", null, null, null, null, null, mounts);
 	}
 
 	BackupRecord on(@Nullable String daemon) {

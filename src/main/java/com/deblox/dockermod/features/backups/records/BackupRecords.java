@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -142,6 +143,10 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 					.anyMatch((one) -> one == null || !Boolean.TRUE.equals(one.live())));
 	}
 
+	List<BackupRecord> withMounts() {
+		return this.map.copy().all().values().stream().filter((last) -> last.mounts() != null).toList();
+	}
+
 	public List<BackupRecord> ofKind(String kind) {
 		return this.map.copy().all().values().stream().filter((last) -> last.subject().kind().equals(kind)).toList();
 	}
@@ -223,7 +228,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.toList();
 		if (named.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null, "No lost project has the name " + order.name()
-					+ ": 'dockermod backups create --all --dry-run -o .' names those that it misses");
+					+ ", and no backup has found that its data has vanished: 'dockermod backups create --all --dry-run -o .' names those that it misses");
 		}
 		named.forEach((last) -> this.map.amend(last, last.on(null)));
 	}
@@ -275,21 +280,27 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	/** Returns the backups and the trials that have failed, from memory. */
 	@Override
 	public List<Problem> problems() {
-		return this.map.copy()
-			.all()
-			.values()
-			.stream()
-			.flatMap((last) -> Stream.concat(failedBackup(last), failedRestore(last)))
+		Collection<BackupRecord> all = this.map.copy().all().values();
+		List<BackupRecord> losses = all.stream().filter(MountMemory::hasLoss).toList();
+		return all.stream()
+			.flatMap((last) -> Stream.concat(failedBackup(last, MountMemory.findVanished(losses, last.subject())),
+					failedRestore(last)))
 			.toList();
 	}
 
-	private Stream<Problem> failedBackup(BackupRecord last) {
-		return last.error().isEmpty() ? Stream.empty()
-				: this.subjects.find(last.subject())
-					.stream()
-					.map((found) -> Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
-							last.subject().owner(), Instant.ofEpochMilli(last.changed()),
-							describe(last) + ": fix the error, and repeat 'dockermod backups create'", last.error()));
+	/** Vanished data stays a problem after a backup that has not looked at it. */
+	private Stream<Problem> failedBackup(BackupRecord last, List<String> vanished) {
+		if (last.error().isEmpty() && vanished.isEmpty()) {
+			return Stream.empty();
+		}
+		BackupSubject subject = last.subject();
+		String reason = vanished.isEmpty() ? describe(last) + ": fix the error, and repeat 'dockermod backups create'"
+				: "the data in " + String.join(", ", vanished) + " has vanished, and " + describe(last) + ": "
+						+ MountMemory.remedy(subject);
+		return this.subjects.find(subject)
+			.stream()
+			.map((found) -> Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), subject.title(), subject.owner(),
+					Instant.ofEpochMilli(last.changed()), reason, last.error()));
 	}
 
 	private Stream<Problem> failedRestore(BackupRecord last) {

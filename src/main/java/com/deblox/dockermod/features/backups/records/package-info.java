@@ -1,6 +1,6 @@
 /**
  * Finds what the cluster has to back up, and remembers on all nodes how each backup has
- * ended.
+ * ended, and what it has found in each mount.
  */
 @NamedInterface("records")
 @NullMarked

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.backups.restore;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.SavedVolume;
 import com.deblox.dockermod.base.client.VolumeDetails;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.RestoreJournal;
 import com.deblox.dockermod.features.backups.plan.DataOnlyPlan;
+import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.backups.unpacked.FolderFiller;
 import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
@@ -26,7 +28,8 @@ import com.deblox.dockermod.features.helpers.HostVolumes;
 
 /** Creates the volumes and folders of a backup on this host, and starts nothing. */
 public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snapshots snapshots, Holds holds,
-		BackupJournals journals, ProjectAdoption projects, RestoredLosses losses, ProjectChanges changes) {
+		BackupJournals journals, ProjectAdoption projects, RestoredLosses losses, ProjectChanges changes,
+		MountMemory mounts) {
 
 	/** Runs the restore, and fills its report. A dry run ends after the plan. */
 	void run(RestoreRun run, ProjectChange change) {
@@ -44,6 +47,8 @@ public record DataOnlyRestore(RestoreSurvey survey, RestoreSecrets secrets, Snap
 		run.storeBlobs(this.snapshots);
 		write(run, journal, plan);
 		this.losses.written(run, journal.volumes(), journal.folders());
+		this.mounts.restored(run.home().value(),
+				Stream.concat(journal.volumes().stream(), journal.folders().stream()).toList());
 		try {
 			Optional.ofNullable(run.request().project())
 				.ifPresent((project) -> this.projects.adopt(project, report::warn));

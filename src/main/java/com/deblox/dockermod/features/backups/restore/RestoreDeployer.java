@@ -8,9 +8,11 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.SavedDump;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.features.backups.databases.DumpCommands;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.plan.RestorePlan;
+import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
 import com.deblox.dockermod.features.backups.unpacked.RestoreRun;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
@@ -22,7 +24,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Carries out a {@link RestorePlan} as a deploy, and reports how that has ended. */
 public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupImages images, FormerManifest former,
-		DumpLoader dumps, RestoredLosses losses) {
+		DumpLoader dumps, RestoredLosses losses, MountMemory mounts) {
 
 	/**
 	 * Deploys the project with its data.
@@ -41,6 +43,7 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 		BackupManifest formerData = this.former.describe(run, project, plan, deploy.containers());
 		DeployDataSteps data = new DeployDataSteps(run, project, plan, formerData, this.hosts, this.projects,
 				this.dumps);
+		plan.parts().forEach((part) -> this.mounts.restoring(part.node(), part.sources()));
 		ProjectStarts.Outcome outcome = this.projects.restore(project, images, data, run.progress(), run.context());
 		// a copy would lack the data of a skipped service
 		String advice = (copy != null) ? "" : adviseSkip(data);
@@ -74,6 +77,9 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 			.forEach(
 					(dump) -> report.fail(DumpCommands.unloaded(dump, "the compose files do not start its container")));
 		this.losses.deployed(run, project, plan);
+		plan.parts()
+			.forEach((part) -> this.mounts.restored(new ProjectName(project.owner(), project.name()), part.node(),
+					part.sources()));
 		boolean hasAllVolumes = checkAnonymousVolumes(plan, this.projects.containersOf(project), report);
 		if (outcome.error() != null) {
 			boolean mustBuild = deploy.model()

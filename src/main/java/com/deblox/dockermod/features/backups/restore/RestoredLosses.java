@@ -71,10 +71,7 @@ public record RestoredLosses(LostParts parts) {
 	 */
 	void deployed(RestoreRun run, SavedProject project, RestorePlan plan) {
 		ProjectName name = new ProjectName(project.owner(), project.name());
-		List<String> written = plan.parts()
-			.stream()
-			.flatMap((part) -> Stream.concat(part.volumes().keySet().stream(), part.folders().keySet().stream()))
-			.toList();
+		List<String> written = plan.parts().stream().flatMap((part) -> part.sources().stream()).toList();
 		List<LostPart.Data> own = this.parts.missedBy(name, run.home())
 			.flatMap((part) -> part.missing().stream())
 			.toList();

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds, HoldScopes scopes,
 		BackupJournals journals, SecretStore secrets, BackupProperties properties, StaleProxies proxies,
-		ProjectCatalog catalog, Fallbacks fallbacks) {
+		ProjectCatalog catalog, Fallbacks fallbacks, VanishedData vanished) {
 
 	/**
 	 * Starts a backup, or refuses it. The caller closes it.
@@ -76,7 +76,11 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 			return new HostBackup(subject, dumps, () -> {
 				dumps.failures().forEach(this.fallbacks::add);
 				BackupPlan rest = plan.after(dumps.failures());
-				return files.start(rest, manifestOf(rest, dumps, self), output);
+				BackupManifest manifest = manifestOf(rest, dumps, self);
+				manifest
+					.setErrors(Stream.concat(rest.errors().stream(), this.vanished.find(plan, helper, work).stream())
+						.toList());
+				return files.start(rest, manifest, output);
 			}, (checks) -> {
 				downtime.close();
 				return end(work, hold, () -> downtime.settle(project, checks));

@@ -22,6 +22,7 @@ import com.deblox.dockermod.features.deploys.checks.ServiceMounts.Replica;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +65,11 @@ final class StorageCheck {
 		compareAll();
 		this.changes.forEach(this::judge);
 		if (!this.mounts.unknown().isEmpty()) {
-			report("Compose can no longer read the files of the last deploy, so nothing tells where "
-					+ String.join(", ", this.mounts.unknown())
-					+ " had data: compare your mounts with the volumes that 'docker volume ls' lists.");
+			this.plan.findings()
+				.report(FindingKind.EMPTY_STORAGE,
+						"Compose can no longer read the files of the last deploy, so nothing tells where "
+								+ String.join(", ", this.mounts.unknown())
+								+ " had data: compare your mounts with the volumes that 'docker volume ls' lists.");
 		}
 		return this.takenAlong;
 	}
@@ -221,14 +224,14 @@ final class StorageCheck {
 		boolean mayBeGone = mayBeGone(change);
 		if (before.showsSameFiles(after)) {
 			if (mayBeGone && !this.search.exists(after)) {
-				report(loss);
+				report(change, loss);
 			}
 		}
 		else if (!(mayBeGone || change.replica().evidence() == Evidence.FILES) || this.search.exists(before)) {
-			report((change.isOfFolders() && !this.search.exists(after)) ? loss : change.explainChange());
+			report(change, (change.isOfFolders() && !this.search.exists(after)) ? loss : change.explainChange());
 		}
 		else if (mayBeGone && change.replica().mounts().containsKey(change.path()) && !this.search.isFound(after)) {
-			report(loss);
+			report(change, loss);
 		}
 	}
 
@@ -252,8 +255,8 @@ final class StorageCheck {
 				&& (!before.showsSameFiles(change.after()) || this.search.isInProject(before)));
 	}
 
-	private void report(String text) {
-		this.plan.findings().report(FindingKind.EMPTY_STORAGE, text);
+	private void report(StorageChange change, String text) {
+		this.plan.findings().reportEmptied(new Findings.Emptied(change.replica().service(), change.path()), text);
 	}
 
 }
