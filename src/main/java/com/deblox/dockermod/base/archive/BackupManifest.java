@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -29,6 +30,8 @@ public record BackupManifest(ObjectNode json) {
 	public static final String FILE = "manifest.json";
 
 	static final String CHECKSUMS = "checksums";
+
+	static final String DEFERRED = "deferred";
 
 	/** The number that this version writes. It reads all lower ones alike. */
 	private static final int FORMAT = 5;
@@ -160,6 +163,27 @@ public record BackupManifest(ObjectNode json) {
 		return texts(this.json, "errors");
 	}
 
+	/**
+	 * Returns the volumes and paths that a partial backup leaves to an earlier one,
+	 * because their copy needs a stop.
+	 */
+	public List<String> deferred() {
+		return texts(this.json.path(DEFERRED), "sources");
+	}
+
+	/** Returns the errors without the one that only says what is {@link #deferred()}. */
+	public List<String> unexpectedErrors() {
+		return errors().stream().filter((error) -> !error.equals(text(this.json.path(DEFERRED), "error"))).toList();
+	}
+
+	/** Makes it incomplete for each reader that does not add these volumes and paths. */
+	public void defer(List<String> sources) {
+		String error = "This hourly archive lacks " + String.join(", ", sources)
+				+ ", whose copy needs a stop: let 'dockermod backups restore --at' of the latest version add that data from the last night.";
+		sources.forEach(this.json.putObject(DEFERRED).put("error", error).putArray("sources")::add);
+		setErrors(Stream.concat(errors().stream(), Stream.of(error)).toList());
+	}
+
 	/** Says what to know about data that the archive has, such as a file that changed. */
 	public List<String> notes() {
 		return texts(this.json, "notes");
@@ -184,7 +208,7 @@ public record BackupManifest(ObjectNode json) {
 		return list("mounts", BackupManifest::mount);
 	}
 
-	private static SavedMount mount(JsonNode one) {
+	static SavedMount mount(JsonNode one) {
 		return new SavedMount(text(one, "dockerInstance"), text(one, "container"), text(one, "service"),
 				text(one, "path"), text(one, "type"), text(one, "source"), text(one, "copy"), text(one, "reason"),
 				text(one, "database"));

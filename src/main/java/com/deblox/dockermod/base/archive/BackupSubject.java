@@ -20,6 +20,9 @@ public record BackupSubject(String kind, String name, String owner, String from)
 	/** Stands for the nightly backup as a whole in the records of the nodes. */
 	public static final BackupSubject CLUSTER = new BackupSubject("cluster", "", "", "");
 
+	/** Begins each {@link #partialKey()}. */
+	public static final String PARTIAL = "partial/";
+
 	public static BackupSubject of(JsonNode json) {
 		return new BackupSubject(json.path("kind").asString(""), json.path("name").asString(""),
 				json.path("owner").asString(""), json.path("from").asString(""));
@@ -53,6 +56,11 @@ public record BackupSubject(String kind, String name, String owner, String from)
 
 	public String key() {
 		return String.join("/", this.kind, this.owner, this.name, this.from);
+	}
+
+	/** Stands for its partial backups where {@link #key()} stands for all. */
+	public String partialKey() {
+		return PARTIAL + key();
 	}
 
 	/** Names it in a sentence, as in {@code the volume db on host-a}. */

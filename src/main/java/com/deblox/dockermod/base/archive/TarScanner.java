@@ -26,6 +26,8 @@ final class TarScanner {
 
 	private static final int SIZE_OFFSET = 124;
 
+	private static final int LINK_OFFSET = 157;
+
 	private static final byte[] EMPTY = new byte[TarHeaders.BLOCK];
 
 	private final CRC32C checksum = new CRC32C();
@@ -42,6 +44,8 @@ final class TarScanner {
 	private long size;
 
 	private String name = "";
+
+	private String hardLink = "";
 
 	private boolean hasBegun;
 
@@ -78,6 +82,21 @@ final class TarScanner {
 		return !this.hasBegun;
 	}
 
+	/** Whether the headers of a file have passed, and its content has not. */
+	boolean isInContent() {
+		return this.state == State.CONTENT;
+	}
+
+	/** Returns the name of the last file whose headers have passed. */
+	String name() {
+		return this.name;
+	}
+
+	/** Returns the file of which that one is a further name, or an empty string. */
+	String hardLink() {
+		return this.hardLink;
+	}
+
 	/** Whether the next bytes, of which there are so many, have a whole header. */
 	boolean isAtHeader(int length) {
 		return this.state == State.HEADER && this.left == TarHeaders.BLOCK && length >= TarHeaders.BLOCK;
@@ -107,11 +126,17 @@ final class TarScanner {
 			throw malformed();
 		}
 		if (!isExtension) {
-			this.name = this.extended.getOrDefault("GNU.sparse.name", this.extended.getOrDefault("path",
-					new String(block, 0, TarConstants.NAMELEN, StandardCharsets.ISO_8859_1).split("\0", -1)[0]));
+			this.name = this.extended.getOrDefault("GNU.sparse.name",
+					this.extended.getOrDefault("path", nameAt(block, 0)));
+			this.hardLink = (block[TarConstants.LF_OFFSET] != TarConstants.LF_LINK) ? ""
+					: this.extended.getOrDefault("linkpath", nameAt(block, LINK_OFFSET));
 		}
 		this.state = isExtension ? State.EXTENSION : State.CONTENT;
 		this.left = this.size + Math.floorMod(-this.size, TarHeaders.BLOCK);
+	}
+
+	private static String nameAt(byte[] header, int offset) {
+		return new String(header, offset, TarConstants.NAMELEN, StandardCharsets.ISO_8859_1).split("\0", -1)[0];
 	}
 
 	private void end(byte[] content, Listener listener) throws IOException {
@@ -135,7 +160,7 @@ final class TarScanner {
 				int blank = records.indexOf(' ', at);
 				at += Integer.parseInt(records.substring(at, blank));
 				String[] pair = records.substring(blank + 1, at - 1).split("=", 2);
-				if (List.of("size", "path", "GNU.sparse.name").contains(pair[0])) {
+				if (List.of("size", "path", "linkpath", "GNU.sparse.name").contains(pair[0])) {
 					this.extended.put(pair[0], pair[1]);
 				}
 			}

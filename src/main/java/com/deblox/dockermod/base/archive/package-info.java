@@ -2,8 +2,8 @@
  * The archive of a backup, which nodes and the command share: a tar file with volumes,
  * folders, dumps, images and checksums, and with {@code manifest.json} at its end.
  * <p>
- * It is a stored format, which every later version must read. Only {@code BackupManifest}
- * knows the manifest's fields and the numbers of its formats.
+ * It is a stored format, which every later version must read. Only this package knows the
+ * manifest's fields and the numbers of its formats.
  */
 @ApplicationModule(id = "archive",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "formats", "labels", "linux" })

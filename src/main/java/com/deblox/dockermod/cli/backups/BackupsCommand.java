@@ -78,7 +78,8 @@ public final class BackupsCommand implements Callable<Integer> {
 			.stream()
 			.filter((one) -> this.name == null || one.subject().isCalled(this.name))
 			.forEach((one) -> listing.row(one.subject().kind(), one.subject().fullName(),
-					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(), one.value("result"), trialOf(one),
+					one.host().replaceFirst("^$", Listing.NONE), one.shownTime(),
+					one.isPartial() ? StoredBackup.PARTIAL : one.value("result"), trialOf(one),
 					TextFormat.memory(one.size()), one.shortId(), one.isHourly() ? "hourly" : "nightly"));
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;
@@ -112,7 +113,7 @@ public final class BackupsCommand implements Callable<Integer> {
 			@Option(names = "--password-file", paramLabel = "FILE",
 					description = PASSWORD_HELP) @Nullable Path passwordFile,
 			@Option(names = "--hourly",
-					description = "Also save each project that needs no stop each hour, and keep these backups for a day") @Nullable Boolean hourly,
+					description = "Also save all data that needs no stop each hour, and keep these backups for a day") @Nullable Boolean hourly,
 			@Option(names = "--time", paramLabel = "HH:MM",
 					description = "The time of the nightly backup, in the time zone of the host (default: 03:00)") @Nullable String time,
 			@Mixin NightlyOptions options) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 final class RestoreSource {
 
 	@Option(names = "--at", paramLabel = "TIME",
-			description = "FILE is a name that 'dockermod backups' lists. Take its last complete backup up to this time: latest, 2026-01-31T03:00:00Z, or 2d for two days ago. An id takes exactly that backup")
+			description = "FILE is a name that 'dockermod backups' lists. Take its last complete or partial backup up to this time: latest, 2026-01-31T03:00:00Z, or 2d for two days ago. An id takes exactly that backup")
 	private @Nullable String at;
 
 	private @Nullable StoredBackup chosen;

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -46,7 +47,7 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 		return new ProjectRun(this.command, this.name, text(listed, "owner"), null);
 	}
 
-	void printHome(JsonNode listed) {
+	void printHome(JsonNode listed, List<JsonNode> problems) {
 		LinePrinter out = this.command.out();
 		String home = text(listed, "dockerInstance");
 		out.print("Home:    " + home);
@@ -62,10 +63,28 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 		GitCommand.describe(this.command, runOf(listed)::mayMean, this.missing)
 			.ifPresent((branch) -> out.print("Branch:  " + branch));
 		out.print("Backup:  " + outcome(listed.path("backup"), "completed"));
+		if (listed.at("/backup/partial").isString()) {
+			out.print("Hourly:  " + ago(listed.at("/backup/partial")) + ", without the data that needs a stop");
+		}
+		out.print("At risk: " + describeRisk(listed.path("backup"), problems));
 		if (listed.at("/backup/restore").isObject()) {
 			out.print("Restore: " + outcome(listed.at("/backup/restore"), "worked")
 					+ (listed.at("/backup/restore/untried").isString() ? " (not all tried)" : ""));
 		}
+	}
+
+	/** The oldest part of the last backup is that of the last complete one. */
+	private String describeRisk(JsonNode backup, List<JsonNode> problems) {
+		if (problems.stream().anyMatch((one) -> text(one, "kind").equals("backup-at-risk"))) {
+			return "all data on the host that has its only backups";
+		}
+		Instant completed = TextFormat.instant(backup.path("completed"));
+		if (completed == null) {
+			return (backup.hasNonNull("partial") ? "all data that needs a stop" : "all data") + ", if a host dies now";
+		}
+		return "at most the writes of the last "
+				+ TextFormat.duration(Duration.between(completed, this.command.environment().clock().instant()))
+				+ ", if a host dies now";
 	}
 
 	private String describe(JsonNode deploy) {
@@ -152,12 +171,17 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 				"SECRET", "CHANGED", "OLD VALUE IN");
 	}
 
-	void printProblems(List<JsonNode> containers) {
+	List<JsonNode> readProblems(List<JsonNode> containers) {
 		Set<String> references = containers.stream().map(IndexedContainers::reference).collect(Collectors.toSet());
-		print(read(DockerPath.of("cluster", "problems").with("limit", MOST_PROBLEMS)).path("problems")
+		return read(DockerPath.of("cluster", "problems").with("limit", MOST_PROBLEMS)).path("problems")
 			.valueStream()
 			.filter((one) -> references.contains(IndexedContainers.reference(one)) || (!one.has("containerId")
 					&& text(one, "project").equals(this.name) && text(one, "owner").equals(this.owner)))
+			.toList();
+	}
+
+	void printProblems(List<JsonNode> problems) {
+		print(problems.stream()
 			.map((one) -> List.of(text(one, "kind"), text(one, "name"), ago(one.path("since")), text(one, "reason"))),
 				"PROBLEM", "NAME", "SINCE", "REASON");
 	}

@@ -67,7 +67,8 @@ public final class StatusCommand implements Callable<Integer> {
 							+ " was not found, but the answer is incomplete: " + String.join("; ", this.missing));
 		}
 		this.parent.out().print("Project: " + name + facts.owner().replaceFirst(".+", " of $0"));
-		listed.forEach(facts::printHome);
+		List<JsonNode> problems = facts.readProblems(containers);
+		listed.forEach((one) -> facts.printHome(one, problems));
 		this.parent.out().printNow("");
 		ReplicaTable replicas = new ReplicaTable(containers, index.path("nodes"));
 		replicas.measure(this.parent.node());
@@ -76,7 +77,7 @@ public final class StatusCommand implements Callable<Integer> {
 		facts.printDomains();
 		facts.printVolumes();
 		listed.stream().limit(1).forEach(facts::printSecrets);
-		facts.printProblems(containers);
+		facts.printProblems(problems);
 		this.missing.forEach((reason) -> this.parent.err().printNow("This status is incomplete: " + reason));
 		return this.missing.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}

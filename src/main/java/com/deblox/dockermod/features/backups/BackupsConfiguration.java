@@ -6,6 +6,7 @@ import java.time.Duration;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
+import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.databases.OpenDatabaseCheck;
 import com.deblox.dockermod.features.backups.databases.ServerMounts;
 import com.deblox.dockermod.features.backups.images.BackupImages;
@@ -41,9 +42,9 @@ import com.deblox.dockermod.features.backups.save.NightlyStopCheck;
 import com.deblox.dockermod.features.backups.save.SavedProjectReader;
 import com.deblox.dockermod.features.backups.save.VanishedData;
 import com.deblox.dockermod.features.backups.settings.BackupProperties;
-
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -57,7 +58,8 @@ import org.springframework.context.annotation.Import;
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
 		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, NightlyStopCheck.class,
-		StaleProxies.class, Fallbacks.class, HeldData.class, OverdueBackups.class, MountMemory.class, VanishedData.class })
+		StaleProxies.class, Fallbacks.class, HeldData.class, OverdueBackups.class, MountMemory.class,
+		VanishedData.class })
 class BackupsConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(BackupsConfiguration.class);

@@ -38,6 +38,10 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import org.springframework.beans.propertyeditors.StringArrayPropertyEditor;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -46,9 +50,6 @@ import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Creates and restores backups of the data of projects, containers and volumes.
@@ -89,7 +90,8 @@ class BackupsController {
 	void backup(@RequestParam(defaultValue = "false") boolean live, @RequestParam(defaultValue = "false") boolean stop,
 			@RequestParam(required = false) @Nullable String output,
 			@RequestParam(defaultValue = "false") boolean empty, @RequestParam(defaultValue = "true") boolean images,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+			@RequestParam(defaultValue = "false") boolean partial, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
 		MoveOrder order = MovesController.order(request, (live ? " live=true" : "") + (stop ? " stop=true" : ""),
 				MoveOrder::readBackup);
 		RequestContext context = ObservedRequests.context(request);
@@ -100,10 +102,10 @@ class BackupsController {
 		EngineResponse archive;
 		try {
 			archive = this.backups.backup(order, mode, file, empty, images, context,
-					listener(order, request, context, from));
+					listener(order, partial, request, context, from));
 		}
 		catch (EngineException ex) {
-			this.records.note(order, String.valueOf(ex.getMessage()));
+			note(order, partial, String.valueOf(ex.getMessage()));
 			ObservedRequests.add(request, reason(ex));
 			throw ex;
 		}
@@ -112,8 +114,17 @@ class BackupsController {
 		StreamedResponse.send(request, response, archive);
 	}
 
-	private MergedBackup.Listener listener(MoveOrder order, HttpServletRequest request, RequestContext context,
-			String from) {
+	private void note(MoveOrder order, boolean isPartial, String error) {
+		if (isPartial) {
+			this.records.notePartial(order, error);
+		}
+		else {
+			this.records.note(order, error);
+		}
+	}
+
+	private MergedBackup.Listener listener(MoveOrder order, boolean isPartial, HttpServletRequest request,
+			RequestContext context, String from) {
 		boolean isConfirmedLater = request.getHeader(BackupTrailer.CONFIRMS) != null;
 		boolean showsProblems = request.getHeader(BackupTrailer.SHOWS_PROBLEMS) != null;
 		return new MergedBackup.Listener() {
@@ -124,16 +135,21 @@ class BackupsController {
 			}
 
 			@Override
+			public List<String> deferred() {
+				return isPartial ? order.leave() : List.of();
+			}
+
+			@Override
 			public void failed(EngineException failure) {
-				BackupsController.this.records.note(order, String.valueOf(failure.getMessage()));
+				note(order, isPartial, String.valueOf(failure.getMessage()));
 				audit(order, failure, context, from);
 			}
 
 			@Override
 			public void ended(BackupManifest manifest) {
-				String errors = String.join(" ", manifest.errors());
+				String errors = String.join(" ", manifest.unexpectedErrors());
 				if (!errors.isEmpty() || !isConfirmedLater) {
-					BackupsController.this.records.note(order, errors);
+					note(order, isPartial, errors);
 				}
 			}
 
@@ -142,11 +158,11 @@ class BackupsController {
 
 	/** Takes a client's word that it has stored a complete archive, or why it has not. */
 	@PostMapping("/cluster/backups/result")
-	void result(@RequestParam(defaultValue = "") String error, HttpServletRequest request, HttpServletResponse response)
-			throws IOException {
+	void result(@RequestParam(defaultValue = "") String error, @RequestParam(defaultValue = "false") boolean partial,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		MoveOrder order = MovesController.order(request, error.isEmpty() ? "" : " failed", MoveOrder::readBackup);
 		this.backups.checkRights(ObservedRequests.context(request));
-		this.records.note(order, error);
+		note(order, partial, error);
 		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
 	}
 

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,11 +47,13 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 				+ ". If the host is dead, run 'dockermod nodes recover " + node + "'";
 	}
 
-	/** Returns the time of the last complete backup. */
+	/** Returns the time of the last complete backup, or else of the last partial one. */
 	@Nullable String backupOf(LostPart part) {
 		LastBackups.Last last = part.name().isEmpty() ? null
 				: this.backups.of(new ProjectId(part.name(), part.owner(), part.node()));
-		return (last != null) ? last.completed() : null;
+		return Optional.ofNullable(last)
+			.map((one) -> (one.completed() != null) ? one.completed() : one.partial())
+			.orElse(null);
 	}
 
 	private String describeBackup(LostPart part) {

@@ -35,6 +35,7 @@ final class BackupHost {
 
 	void connect(FakeBackupCluster cluster) {
 		this.env.put("DOCKERMOD_NODE", cluster.node.url());
+		cluster.time = () -> this.now;
 	}
 
 	synchronized void nextNight() {

@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.backups;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.function.ThrowingConsumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -211,6 +214,55 @@ class BackupsCommandTests {
 		}
 	}
 
+	/** The disk counts as tight below 384 MiB, and as full below 256 MiB. */
+	@Test
+	void fullDiskCostsTheOldestHoursFirstAndThenTheNewBackup() throws IOException {
+		Lab.execute(List.of("mount", "-t", "tmpfs", "-o", "size=560m", "tmpfs",
+				Files.createDirectory(repository()).toString()));
+		this.node.json("/cluster/backups/preview", "{}");
+		try (SmallDisk disk = new SmallDisk(repository())) {
+			setUp();
+			for (int hour = 0; hour < 2; hour++) {
+				serveNoise(60, hour);
+				assertThat(run(0, "backups run --hourly")).doesNotContain("nearly full");
+			}
+			List<String> hours = idsOfShop();
+			serveNoise(60, 2);
+			assertThat(run(0, "backups run --hourly")).contains("nearly full");
+			assertThat(idsOfShop()).hasSize(2).startsWith(hours.getLast());
+
+			// it fits only after a further hour has gone
+			serveNoise(235, 3);
+			assertThat(run(0, "backups run --hourly")).contains("1 of 1 backups are complete");
+			assertThat(this.node.requests).anyMatch((one) -> one.startsWith("POST /cluster/backups/result?error="));
+
+			hours = idsOfShop();
+			serveNoise(235, 4);
+			assertThat(run(4, "backups run --hourly")).contains("would fill the disk");
+			assertThat(idsOfShop()).hasSize(1).isEqualTo(hours);
+			assertThat(this.reports.getLast()).contains("No complete backup was made of shop");
+			assertThat(disk.path().toFile().getUsableSpace()).isGreaterThan(256 << 20);
+			restic("check");
+		}
+	}
+
+	private List<String> idsOfShop() {
+		return run(0, "backups -p shop --format {{.ID}}").lines().toList();
+	}
+
+	private void serveNoise(int mebibytes, int seed) throws IOException {
+		byte[] manifest = archive("{\"format\": 5}");
+		serve((out) -> {
+			Random random = new Random(seed);
+			byte[] noise = new byte[1 << 20];
+			for (int i = 0; i < mebibytes; i++) {
+				random.nextBytes(noise);
+				out.write(noise);
+			}
+			out.write(manifest);
+		});
+	}
+
 	private String setUp() {
 		return run(0, "backups setup " + repository());
 	}
@@ -224,13 +276,17 @@ class BackupsCommandTests {
 	}
 
 	private void serve(byte[] archive) {
+		serve((out) -> out.write(archive));
+	}
+
+	private void serve(ThrowingConsumer<OutputStream> archive) {
 		this.node.on("/cluster/backups", (exchange) -> {
 			if (exchange.getRequestMethod().equals("GET")) {
 				FakeNode.answer(exchange, 200, "{\"subjects\": [{\"kind\": \"project\", \"name\": \"shop\"}]}");
 			}
 			else {
 				exchange.sendResponseHeaders(200, 0);
-				exchange.getResponseBody().write(archive);
+				archive.accept(exchange.getResponseBody());
 			}
 		});
 	}

@@ -133,7 +133,8 @@ class ClusterRestoreTests {
 		assertAllIsBack();
 		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
 		assertThat(this.host.run(0, "backups restore shop new --at latest")).contains(advice);
-		assertThat(this.host.run(0, "backups restore shop new --at " + id)).doesNotContain("newest");
+		assertThat(this.host.run(4, "backups restore shop new --at " + id)).contains("A volume is missing")
+			.doesNotContain("newest");
 		assertThat(this.cluster.projects).containsEntry("shop", "newer orders");
 	}
 

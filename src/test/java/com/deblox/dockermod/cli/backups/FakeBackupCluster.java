@@ -1,7 +1,10 @@
 package com.deblox.dockermod.cli.backups;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,13 +13,20 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupChecksums;
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.ClusterHosts;
+import com.deblox.dockermod.base.docker.TarReader;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cli.FakeNode;
 import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.features.backups.save.HourlySplit;
+import com.deblox.dockermod.features.backups.unpacked.RestoreReport;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,6 +50,9 @@ final class FakeBackupCluster implements AutoCloseable {
 
 	/** The projects whose backups need a stop. */
 	final Set<String> unlabelled = new CopyOnWriteArraySet<>();
+
+	/** The content of each volume whose copy needs a stop, as in {@code shop_files}. */
+	final Map<String, String> stopped = new ConcurrentSkipListMap<>();
 
 	/** What the host has said of its setup and its hourly runs. */
 	final List<String> setups = new CopyOnWriteArrayList<>();
@@ -68,6 +81,8 @@ final class FakeBackupCluster implements AutoCloseable {
 	/** Sees each request, and says whether the node dies before it. */
 	volatile Predicate<String> isDown = (request) -> false;
 
+	volatile Supplier<Instant> time = () -> Instant.EPOCH;
+
 	volatile String holder = "";
 
 	volatile String secret = "";
@@ -94,10 +109,8 @@ final class FakeBackupCluster implements AutoCloseable {
 		serveRecords();
 		on("/cluster/backups",
 				(call) -> call.method().equals("GET") ? Map.of("subjects", subjects(this.projects.keySet()), "changing",
-						subjects(this.changing), "withCommands", subjects(this.withCommands))
-						: save(call.text("project")));
-		on("/cluster/backups/preview", (call) -> Map.of("nodes", this.unlabelled.contains(call.text("project"))
-				? List.of(Map.of("stops", true, "stopped", List.of(call.text("project") + "-db-1"))) : List.of()));
+						subjects(this.changing), "withCommands", subjects(this.withCommands)) : save(call));
+		on("/cluster/backups/preview", (call) -> preview(call.text("project")));
 		on("/cluster/backups/restore", this::restore);
 		on("/cluster/backups/result", (call) -> this.steps
 			.add((call.query("error").isEmpty() ? "confirm " : "miss ") + call.text("project")));
@@ -175,7 +188,19 @@ final class FakeBackupCluster implements AutoCloseable {
 		return Map.of();
 	}
 
-	private Object save(String project) throws IOException {
+	private List<String> stoppedOf(String project) {
+		return this.stopped.keySet().stream().filter((volume) -> volume.startsWith(project + "_")).toList();
+	}
+
+	private Object preview(String project) {
+		List<Object> stops = List.of(Map.of("stops", true, "stopped", List.of(project + "-db-1")));
+		return stoppedOf(project).isEmpty() ? Map.of("nodes", this.unlabelled.contains(project) ? stops : List.of())
+				: Map.of("nodes", stops, "split",
+						new HourlySplit(stoppedOf(project), !this.unlabelled.contains(project), ""));
+	}
+
+	private Object save(Call call) throws IOException {
+		String project = call.text("project");
 		if (this.refused.contains(project)) {
 			return new Refusal(project + " is refused");
 		}
@@ -184,10 +209,23 @@ final class FakeBackupCluster implements AutoCloseable {
 			.valueToTree(Map.of("format", 1, "kind", "project", "name", project, "dockerInstance", this.host, "project",
 					Map.of(), "data", this.projects.getOrDefault(project, ""), "errors",
 					this.incomplete.contains(project) ? List.of("A volume is missing") : List.of()));
-		return new BackupChecksums().end(manifest.setAll(this.fields));
+		BackupManifest saved = new BackupManifest(manifest.put("time", this.time.get().toString()).setAll(this.fields));
+		List<String> left = CliJson.texts(call.json(), "leave");
+		BackupChecksums checksums = new BackupChecksums();
+		ByteArrayOutputStream archive = new ByteArrayOutputStream();
+		for (String volume : stoppedOf(project).stream().filter((one) -> !left.contains(one)).toList()) {
+			saved.addVolume(volume, manifest.objectNode());
+			archive.writeBytes(checksums.pass(BackupChecksums.file("volumes/" + volume + "/file",
+					this.stopped.getOrDefault(volume, "").getBytes(StandardCharsets.UTF_8))));
+		}
+		if (!call.query("partial").isEmpty()) {
+			saved.defer(left);
+		}
+		archive.writeBytes(checksums.end(manifest));
+		return archive.toByteArray();
 	}
 
-	private Object restore(Call call) {
+	private Object restore(Call call) throws IOException {
 		String tar = call.body();
 		JsonNode manifest = CliJson.read(tar.substring(tar.indexOf('{'), tar.lastIndexOf('}') + 1));
 		String project = CliJson.text(manifest, "name");
@@ -197,7 +235,16 @@ final class FakeBackupCluster implements AutoCloseable {
 		boolean isCopy = !call.query("as").isEmpty();
 		this.steps.add((isCopy ? "try " : "restore ") + project);
 		this.projects.put(isCopy ? call.query("as") : project, CliJson.text(manifest, "data"));
-		return Map.of("complete", true, "started", isCopy || !call.query("start").isEmpty());
+		TarReader files = new TarReader(new ByteArrayInputStream(tar.getBytes(StandardCharsets.UTF_8)));
+		for (TarArchiveEntry file = files.next(); file != null && !isCopy; file = files.next()) {
+			if (file.getName().startsWith("volumes/")) {
+				this.stopped.put(file.getName().split("/", -1)[1],
+						new String(files.content().readAllBytes(), StandardCharsets.UTF_8));
+			}
+		}
+		RestoreReport report = new RestoreReport(new NodeName(this.host), BackupManifest.of(manifest));
+		report.put("started", isCopy || !call.query("start").isEmpty());
+		return report.toJson();
 	}
 
 	private static List<Map<String, String>> subjects(Set<String> projects) {

@@ -3,8 +3,10 @@ package com.deblox.dockermod.cli.backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.Slow;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +44,7 @@ class HourlyRunTests {
 	@Test
 	void repeatedSetupKeepsItsOptionsAndNamesWhatStaysNightly() {
 		assertThat(this.host.run(0, "backups setup"))
-			.contains("The project wiki is saved only at night", "wiki-db-1", "dockermod.backup")
+			.contains("The project wiki has data that is saved only at night", "wiki-db-1", "dockermod.backup")
 			.doesNotContain("shop");
 		assertThat(this.host.run(2, "backups setup fake:storage --time 24:00")).contains("as in 04:30");
 		assertThat(this.home.resolve("nightly.env")).content().contains("HOURLY='true'", "TIME='04:30'");
@@ -55,7 +57,8 @@ class HourlyRunTests {
 
 	@Test
 	void hourStopsNothingAndSkipsTrialsAndUpkeep() throws IOException {
-		assertThat(this.host.run(0, HOUR)).contains("wiki is saved only at night");
+		assertThat(this.host.run(0, HOUR)).contains("wiki is saved only at night", "1 of 2 backups are complete")
+			.containsPattern("wiki +skipped");
 		assertThat(this.cluster.steps).containsExactly("save shop", "confirm shop");
 		assertThat(this.cluster.node.requests).filteredOn((one) -> one.startsWith("POST /cluster/backups?"))
 			.containsExactly("POST /cluster/backups?empty=true");
@@ -124,6 +127,119 @@ class HourlyRunTests {
 			assertThat(next.projects).isEqualTo(Map.of("shop", "new orders", "wiki", "pages"));
 			assertThat(next.secret).isEqualTo("new");
 		}
+	}
+
+	@Test
+	void hourSavesWhatNeedsNoStopAndARestoreAddsTheNight() {
+		nightAndHour();
+		assertThat(this.cluster.node.requests).contains("POST /cluster/backups?empty=true&partial=true",
+				"POST /cluster/backups/result?partial=true");
+		assertThat(this.cluster.setups).anyMatch((report) -> report.contains("partial/project//shop/"));
+		assertThat(this.host.backups()).contains("shop,complete,worked", "shop,partial,-");
+		try (FakeBackupCluster next = new FakeBackupCluster("b")) {
+			this.host.connect(next);
+			assertThat(this.host.run(0, "cluster restore fake:storage --dry-run"))
+				.contains("The data of shop_files is from 2026-01-01T03:00:00Z");
+			assertThat(this.host.run(0, "cluster restore fake:storage"))
+				.contains("The data of shop_files is from 2026-01-01T03:00:00Z",
+						"All other data is from 2026-01-02T03:00:00Z")
+				.doesNotContain("not the newest");
+			assertThat(next.projects).containsEntry("shop", "new orders");
+			assertThat(next.stopped).isEqualTo(Map.of("shop_files", "monday"));
+		}
+	}
+
+	@Test
+	void restoreOfOneProjectAddsTheNightBeforeItsHour() {
+		nightAndHour();
+		this.host.now = this.host.now.plus(Duration.ofHours(2));
+		this.host.run(0, "backups run");
+		this.host.env.put("RESTIC_REPOSITORY", "fake:storage");
+		assertThat(this.host.run(0, "backups restore shop a --at 1h --replace"))
+			.contains("The data of shop_files is from 2026-01-01T03:00:00Z");
+		assertThat(this.cluster.stopped).isEqualTo(Map.of("shop_files", "monday"));
+	}
+
+	@Test
+	void projectWithoutANightComesBackAndNamesWhatIsMissing() {
+		this.cluster.projects.remove("wiki");
+		this.cluster.stopped.put("shop_files", "monday");
+		this.host.run(0, HOUR);
+		assertThat(this.host.run(0, HOUR)).contains("has just saved everything");
+		try (FakeBackupCluster next = new FakeBackupCluster("b")) {
+			this.host.connect(next);
+			assertThat(this.host.run(4, "cluster restore fake:storage --dry-run")).contains("No backup has shop_files",
+					"would be incomplete");
+			assertThat(this.host.run(4, "cluster restore fake:storage")).contains("lacks shop_files",
+					"no night has saved yet");
+			assertThat(next.projects).containsEntry("shop", "orders");
+		}
+	}
+
+	@Test
+	void volumeThatIsNewerThanTheNightIsNamedAsMissing() {
+		nightAndHour();
+		this.host.nextNight();
+		this.cluster.stopped.put("shop_cache", "new");
+		this.host.run(0, HOUR);
+		try (FakeBackupCluster next = new FakeBackupCluster("b")) {
+			this.host.connect(next);
+			assertThat(this.host.run(4, "cluster restore fake:storage")).contains("lacks shop_cache",
+					"The data of shop_files is from");
+			assertThat(next.stopped).isEqualTo(Map.of("shop_files", "monday"));
+		}
+	}
+
+	/** The release chooses by the tag of the result, and its nodes read the errors. */
+	@Test
+	void releaseTakesAPartialBackupForAnIncompleteOne() throws IOException {
+		nightAndHour();
+		Path snapshot = snapshotWith("deferred=shop_files");
+		assertThat(snapshot.resolve("head")).content().contains("result=incomplete").doesNotContain("result=complete");
+		assertThat(this.host.run(4, "backups verify " + snapshot.resolve("data"))).contains("lacks shop_files");
+	}
+
+	@Test
+	void nightKeepsTheBackupThatAnHourNeeds() throws IOException {
+		this.cluster.stopped.put("shop_files", "monday");
+		this.host.run(0, "backups run --try=false");
+		this.host.nextNight();
+		this.host.run(0, HOUR);
+		String mark = Files.readString(snapshotWith("volume=shop_files").resolve("head"))
+			.replaceFirst(".*(upload=\\w+).*", "$1");
+		this.host.run(0, "backups run");
+		assertThat(this.host.resticCalls().reversed()).filteredOn((call) -> call.contains("dockermod,result=complete"))
+			.first()
+			.asString()
+			.contains("--keep-tag=" + mark);
+	}
+
+	@Test
+	void hourLeavesAProjectToTheNightIfAllItsDataNeedsAStop() {
+		this.cluster.stopped.put("wiki_pages", "monday");
+		assertThat(this.host.run(0, HOUR)).contains("wiki is saved only at night");
+		assertThat(this.cluster.steps).doesNotContain("save wiki");
+	}
+
+	private void nightAndHour() {
+		this.cluster.stopped.put("shop_files", "monday");
+		this.host.run(0, "backups run");
+		this.host.nextNight();
+		this.cluster.projects.put("shop", "new orders");
+		this.cluster.stopped.put("shop_files", "tuesday");
+		assertThat(this.host.run(0, HOUR)).contains("the data of shop_files is saved only at night",
+				"0 of 2 backups are complete, and 1 partial.");
+	}
+
+	private Path snapshotWith(String tag) throws IOException {
+		try (Stream<Path> snapshots = Files.list(this.home.resolve("repository"))) {
+			for (Path snapshot : snapshots.toList()) {
+				if (Files.readString(snapshot.resolve("head")).contains(tag)) {
+					return snapshot;
+				}
+			}
+		}
+		throw new AssertionError("No snapshot has the tag " + tag);
 	}
 
 	@Test

@@ -10,11 +10,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.backups.archives.BackupContents;
 import com.deblox.dockermod.cli.backups.cluster.LeaseHolder;
 import com.deblox.dockermod.cli.backups.recovery.RecoveryPlan;
 import com.deblox.dockermod.cli.backups.repository.NightlySettings;
+import com.deblox.dockermod.cli.backups.repository.PartialBackup;
 import com.deblox.dockermod.cli.backups.repository.Repository;
 import com.deblox.dockermod.cli.backups.repository.RepositoryContents;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
@@ -22,6 +24,7 @@ import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -64,6 +67,23 @@ class ReleasedRepositoryTests {
 				.map((one) -> one.key() + " " + one.value("result"))
 				.containsExactly("01 complete", "03 replaced", "04 replaced", "05 replaced", "06 complete",
 						"07 complete", "09 replaced");
+		});
+	}
+
+	@Test
+	void partialBackupsKeepTheirMeaning() throws IOException {
+		assertThat(Released.samples("partial-backup")).isNotEmpty().allSatisfy((sample) -> {
+			sample.pin("written", sample::written);
+			JsonNode written = CliJson.read(sample.written());
+			StoredBackup hour = StoredBackup
+				.choose(new RepositoryContents(written.path("snapshots").valueStream().map(StoredBackup::of).toList())
+					.finished(), "latest", clockOn(3))
+				.orElseThrow();
+			assertThat(new PartialBackup(hour).describe()).contains("files, /srv/up is from 2026-01-02T03:00:00Z");
+			assertThat(new BackupContents(hour).volumes()).containsExactly("db", "files");
+			BackupManifest manifest = BackupManifest.of(written.path("manifest"));
+			assertThat(manifest.deferred()).isEqualTo(hour.deferred());
+			assertThat(manifest.unexpectedErrors()).containsExactly("the-error");
 		});
 	}
 

@@ -54,25 +54,29 @@ class DrillLabTests extends AbstractServersLabTests {
 	@Test
 	void teamLosesTheServerOfItsDatabaseAfterOneHour() throws Exception {
 		this.lab.run("servers", "3");
-		type(project() + """
-				dockermod cluster install --name production --ingress root@host-a root@host-b admin@host-c | tee ~/installed
-				source ~/.docker/dockermod-backups/production.env
-				[[ $(<~/installed) == *'to /srv/backups each hour'*production.env* && $(<~/installed) != *"$RESTIC_PASSWORD"* ]]
-				unset RESTIC_PASSWORD RESTIC_REPOSITORY
-				""" + DEPLOY_AND_WRITE + """
-				started=$(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1)
-				for host in host-a host-b; do ssh root@$host 'systemctl is-active dockermod-{hourly,nightly}.timer && systemctl start dockermod-hourly'; done
-				[[ $(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1) == "$started" ]]
-				dockermod status
-				says 'no problems' dockermod problems
-				""");
+		type(project()
+				+ """
+						dockermod cluster install --name production --ingress root@host-a root@host-b admin@host-c | tee ~/installed
+						source ~/.docker/dockermod-backups/production.env
+						[[ $(<~/installed) == *'to /srv/backups each hour'*production.env* && $(<~/installed) != *"$RESTIC_PASSWORD"* ]]
+						unset RESTIC_PASSWORD RESTIC_REPOSITORY
+						"""
+				+ DEPLOY_AND_WRITE
+				+ """
+						started=$(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1)
+						for host in host-a host-b; do ssh root@$host 'systemctl is-active dockermod-{hourly,nightly}.timer && systemctl start dockermod-hourly'; done
+						[[ $(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1) == "$started" ]]
+						dockermod status
+						says 'no problems' dockermod problems
+						""");
 		this.lab.run("debian-off", "debian1");
 		type("""
 				export DOCKER_CONTEXT=production
 				for _ in {1..60}; do ! says host-a=lost dockermod nodes --format '{{.Name}}={{.State}}' || break; sleep 2; done
 				dockermod nodes recover host-a --yes
 				dockermod --node ssh://root@host-b context production
-				""" + DATA_IS_BACK);
+				"""
+				+ DATA_IS_BACK);
 	}
 
 	@Test
@@ -95,17 +99,22 @@ class DrillLabTests extends AbstractServersLabTests {
 				dockermod cluster install --prepare root@host-b admin@host-c
 				restore='dockermod --context production cluster restore --first root@host-b --join admin@host-c --interface eth0'
 				$restore --dry-run >~/keys && exit 1
-				""" + addKey + """
-				says 'shop' $restore --dry-run
-				$restore | tee ~/restored
-				source <(grep '^  dockermod ' ~/restored)
-				export DOCKER_CONTEXT=production
-				[[ $(dockermod nodes --quiet | xargs) == 'host-b host-c' ]]
-				""" + DATA_IS_BACK);
+				"""
+				+ addKey + """
+						says 'shop' $restore --dry-run
+						$restore | tee ~/restored
+						source <(grep '^  dockermod ' ~/restored)
+						export DOCKER_CONTEXT=production
+						[[ $(dockermod nodes --quiet | xargs) == 'host-b host-c' ]]
+						""" + DATA_IS_BACK);
 	}
 
 	private String project() {
-		Page.Fence file = this.readme.fences().stream().filter((it) -> it.language().equals("yaml")).findFirst().orElseThrow();
+		Page.Fence file = this.readme.fences()
+			.stream()
+			.filter((it) -> it.language().equals("yaml"))
+			.findFirst()
+			.orElseThrow();
 		return LAB_CA + """
 				curl --data '{"host": "shop.example.com", "addresses": ["'$address'"]}' http://$ca:8055/add-a
 				mkdir ~/shop && cd ~/shop

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 @Tag("release-service")
 class InstallLabTests extends AbstractServersLabTests {
 
-
 	/** Writes the status of each request to ~/requests, until ~/upgraded exists. */
 	private static final String VISITOR = """
 			(while [[ ! -e ~/upgraded ]] && kill -0 $$; do

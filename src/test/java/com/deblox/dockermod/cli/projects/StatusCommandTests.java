@@ -1,6 +1,10 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
@@ -57,6 +61,25 @@ class StatusCommandTests {
 			.doesNotContain("other");
 		assertThat(result.status()).isZero();
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
+	}
+
+	@Test
+	void statusSaysWhatTheDeathOfAHostWouldCost() {
+		String partial = "\"partial\": \"" + Instant.now().minus(Duration.ofMinutes(200)) + "\"";
+		String both = partial + ", \"completed\": \"" + Instant.now().minus(Duration.ofMinutes(860)) + "\"";
+		assertThat(statusWith("")).contains("At risk: all data, if").doesNotContain("Hourly:");
+		assertThat(statusWith(partial)).contains("Backup:  none", "At risk: all data that needs a stop");
+		assertThat(statusWith(both)).contains("Backup:  14 h ago",
+				"Hourly:  3 h ago, without the data that needs a stop", "At risk: at most the writes of the last 14 h");
+		this.node.json("/cluster/problems", "{\"problems\": [{\"project\": \"shop\", \"kind\": \"backup-at-risk\"}]}");
+		assertThat(statusWith(both)).contains("At risk: all data on the host that has its only backups");
+	}
+
+	private String statusWith(String backup) {
+		this.node.json("/cluster/projects",
+				"{\"projects\": [{\"name\": \"shop\", \"dockerInstance\": \"a\", \"backup\": {" + backup + "}}]}");
+		return CommandResult.with(Map.of("DOCKERMOD_NODE", this.node.url()), Clock.systemUTC(), "status", "-p", "shop")
+			.out();
 	}
 
 	@Test

@@ -145,7 +145,8 @@ class OneNightLabTests extends LabTests {
 					docker exec uploads-1 sh -c 'echo noon >/d/file'
 					dockermod backups setup repository --hourly --directory .
 					dockermod backups run --hourly --directory .
-					""")).contains("The project diary is saved only at night", "1 of 1 backups are complete");
+					""")).contains("The project diary has data that is saved only at night",
+					"diary is saved only at night", "1 of 2 backups are complete");
 			assertThat(MoveLab.onDaemon("node2", inspect)).isEqualTo(started);
 			await(60).untilAsserted(() -> assertThat(dockermod("status -p uploads")).contains("backup-at-risk"));
 			assertThat(Dockermod.run(node2, "doctor").out()).contains("uploads would lose its backups")

@@ -166,7 +166,7 @@ class MountedFilesLabTests extends LabTests {
 			.put("hosts", " hosts ")
 			.put("state", "");
 		Stream.of(accepted).forEach((kind) -> draft.withArray("accept").add(kind));
-return send("POST", "up?node=" + node, draft.toString()).text();
+		return send("POST", "up?node=" + node, draft.toString()).text();
 	}
 
 	private Answer send(String method, String verb, @Nullable String body) {

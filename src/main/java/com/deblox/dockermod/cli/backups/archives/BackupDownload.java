@@ -37,6 +37,9 @@ import tools.jackson.databind.JsonNode;
  */
 public record BackupDownload(NodeClient node, BackupOutput output, DockerPath path, JsonNode order, String name) {
 
+	/** The parameter of a backup whose order leaves out what needs a stop. */
+	static final String PARTIAL = "partial";
+
 	/** A node sends nothing while it searches a large sparse file for its data. */
 	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
@@ -117,7 +120,7 @@ public record BackupDownload(NodeClient node, BackupOutput output, DockerPath pa
 			throw (parts.note() != null) ? failure : reported(failure);
 		}
 		BackupManifest manifest = BackupInput.printable(json);
-		return new Archive(manifest, size, manifest.errors());
+		return new Archive(manifest, size, manifest.unexpectedErrors());
 	}
 
 	public static void printWarnings(BackupManifest manifest, BackupOutput output) {
@@ -147,7 +150,11 @@ public record BackupDownload(NodeClient node, BackupOutput output, DockerPath pa
 
 	private void report(@Nullable String error) {
 		try {
-			this.node.exchange("POST", DockerPath.of("cluster", "backups", "result").with("error", error), this.order);
+			this.node.exchange("POST",
+					DockerPath.of("cluster", "backups", "result")
+						.with("error", error)
+						.with(PARTIAL, this.path.parameter(PARTIAL)),
+					this.order);
 		}
 		catch (CommandException ex) {
 			if (error == null) {
@@ -168,7 +175,7 @@ public record BackupDownload(NodeClient node, BackupOutput output, DockerPath pa
 	/**
 	 * A stored archive.
 	 *
-	 * @param errors the data that it lacks
+	 * @param errors the data that it lacks, other than what it has deferred
 	 */
 	public record Archive(BackupManifest manifest, long size, List<String> errors) {
 	}

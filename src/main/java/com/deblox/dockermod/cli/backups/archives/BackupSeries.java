@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
+import com.deblox.dockermod.base.archive.SavedVolume;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -33,6 +34,7 @@ import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.Table;
 import com.deblox.dockermod.cli.output.TextFormat;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Saves each project, and the data outside projects, and goes on after a failure.
@@ -40,6 +42,8 @@ import tools.jackson.databind.JsonNode;
 public final class BackupSeries {
 
 	private static final String COMPLETE = "complete";
+
+	private static final String PARTIAL = "partial";
 
 	private static final String FAILED = "failed";
 
@@ -58,6 +62,8 @@ public final class BackupSeries {
 
 	private final List<String> problems = new ArrayList<>();
 
+	private final List<BackupSubject> skipped = new ArrayList<>();
+
 	public BackupSeries(NodeClient node, BackupOutput output, UnaryOperator<DockerPath> withMode,
 			Destination destination) {
 		this.node = node;
@@ -75,8 +81,15 @@ public final class BackupSeries {
 			subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
 			subjects.stream()
 				.sorted(Comparator.comparing((one) -> !dryRun && !one.owner().isEmpty()))
-				.filter((one) -> isDue(one) && this.destination.takes(one, this::list))
-				.forEachOrdered((one) -> save(one, dryRun));
+				.filter(this::isDue)
+				.forEachOrdered((one) -> {
+					if (this.destination.takes(one, this::list)) {
+						save(one, dryRun);
+					}
+					else {
+						this.skipped.add(one);
+					}
+				});
 		}
 		else {
 			saveAll(subjects, errors, clock);
@@ -86,12 +99,15 @@ public final class BackupSeries {
 		Table table = new Table("KIND", "NAME", "RESULT", "SIZE", "FILE");
 		this.results.forEach(
 				(subject, row) -> table.row(subject.kind(), subject.fullName(), row.result(), row.size(), row.file()));
+		this.skipped.forEach((one) -> table.row(one.kind(), one.fullName(), "skipped", Listing.NONE, Listing.NONE));
 		table.print(this.output.out());
 		List<BackupSubject> all = List.copyOf(this.results.keySet());
-		List<BackupSubject> lacking = all.stream().filter((one) -> !isComplete(one)).toList();
-		this.output
-			.say((all.size() - lacking.size()) + " of " + all.size() + " backups " + (dryRun ? "would be" : "are")
-					+ " complete" + (errors.isEmpty() ? "." : ", and the list can lack some."));
+		List<BackupSubject> lacking = all.stream().filter((one) -> !isSaved(one)).toList();
+		long partial = this.results.values().stream().map(Row::result).filter(PARTIAL::equals).count();
+		this.output.say((all.size() - lacking.size() - partial) + " of " + (all.size() + this.skipped.size())
+				+ " backups " + (dryRun ? "would be" : "are") + " complete"
+				+ ((partial > 0) ? ", and " + partial + " partial" : "")
+				+ (errors.isEmpty() ? "." : ", and the list can lack some."));
 		return new Result((errors.isEmpty() && lacking.isEmpty() && this.problems.isEmpty()) ? ExitStatus.SUCCESS
 				: this.results.values().stream().map(Row::result).allMatch(FAILED::equals) ? ExitStatus.FAILED
 						: ExitStatus.PARTIAL,
@@ -109,7 +125,7 @@ public final class BackupSeries {
 	 */
 	private void saveAll(List<BackupSubject> subjects, List<String> errors, Clock clock) {
 		subjects.forEach((one) -> this.destination.findRecent(one).ifPresent(this::keep));
-		BusyWait busy = new BusyWait(this::list, this::plan, (one) -> save(one, false), this::isComplete, clock,
+		BusyWait busy = new BusyWait(this::list, this::plan, (one) -> save(one, false), this::isSaved, clock,
 				this.output);
 		Predicate<BackupSubject> isFirst = (one) -> one.isProject() && one.owner().isEmpty();
 		subjects.stream().filter(isFirst).filter(this::isDue).forEachOrdered(busy::attempt);
@@ -128,20 +144,25 @@ public final class BackupSeries {
 	private void keep(StoredBackup recent) {
 		BackupSubject subject = recent.subject();
 		this.output.say("Another run has just saved " + subject.fullName() + ".");
-		new BackupContents(recent).volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume));
-		this.results.put(subject,
-				new Row(COMPLETE, TextFormat.memory(recent.size()), this.destination.fileOf(subject)));
+		noteSaved(subject, new BackupContents(recent).volumes().stream(), recent.deferred());
+		this.results.put(subject, new Row(recent.isPartial() ? PARTIAL : COMPLETE, TextFormat.memory(recent.size()),
+				this.destination.fileOf(subject)));
+	}
+
+	/** A deferred volume comes back with its subject, too. */
+	private void noteSaved(BackupSubject subject, Stream<String> volumes, List<String> deferred) {
+		Stream.concat(volumes, deferred.stream()).forEach((volume) -> this.saved.add(subject.from() + "/" + volume));
 	}
 
 	/** The backup of a volume has all volumes of its containers. */
 	private boolean isDue(BackupSubject subject) {
-		return !isComplete(subject)
+		return !isSaved(subject)
 				&& !(subject.kind().equals("volume") && this.saved.contains(subject.from() + "/" + subject.name()));
 	}
 
-	private boolean isComplete(BackupSubject subject) {
+	private boolean isSaved(BackupSubject subject) {
 		Row row = this.results.get(subject);
-		return row != null && row.result().equals(COMPLETE);
+		return row != null && List.of(COMPLETE, PARTIAL).contains(row.result());
 	}
 
 	private void save(BackupSubject subject, boolean dryRun) {
@@ -173,17 +194,21 @@ public final class BackupSeries {
 		}
 		String name = subject.fullName();
 		String file = this.destination.fileOf(subject);
+		List<String> deferred = this.destination.deferred(subject);
+		ObjectNode order = subject.toOrder();
+		deferred.forEach((source) -> order.withArrayProperty("leave").add(source));
+		DockerPath path = request(DockerPath.of("cluster", "backups")).with(BackupDownload.PARTIAL,
+				deferred.isEmpty() ? null : true);
 		try {
-			BackupDownload.Archive archive = dryRun ? preview(subject.toOrder())
-					: this.destination.store(subject, new BackupDownload(this.node, this.output,
-							request(DockerPath.of("cluster", "backups")), subject.toOrder(), name), file);
+			BackupDownload.Archive archive = dryRun ? preview(order) : this.destination.store(subject,
+					new BackupDownload(this.node, this.output, path, order, name), file);
 			archive.errors().forEach((error) -> this.output.error(name + ": " + error));
 			archive.manifest()
 				.problems()
 				.forEach((problem) -> this.problems.add(name + " is saved, but does not run as before: " + problem));
-			String result = archive.errors().isEmpty() ? COMPLETE : "incomplete";
+			String result = !archive.errors().isEmpty() ? "incomplete" : deferred.isEmpty() ? COMPLETE : PARTIAL;
 			if (archive.errors().isEmpty()) {
-				archive.manifest().volumes().forEach((volume) -> this.saved.add(subject.from() + "/" + volume.name()));
+				noteSaved(subject, archive.manifest().volumes().stream().map(SavedVolume::name), deferred);
 			}
 			this.results.put(subject, new Row(result, dryRun ? Listing.NONE : TextFormat.memory(archive.size()), file));
 			return archive.manifest().failedDatabases();
@@ -226,6 +251,13 @@ public final class BackupSeries {
 		/** Whether a series that does not wait saves a subject now. */
 		default boolean takes(BackupSubject subject, Supplier<JsonNode> list) {
 			return true;
+		}
+
+		/**
+		 * Returns the volumes and paths that a subject's backup leaves to an earlier one.
+		 */
+		default List<String> deferred(BackupSubject subject) {
+			return List.of();
 		}
 
 		/** Finds a complete backup that makes a new one needless. */

@@ -24,14 +24,9 @@ public record HostRepositories(List<JsonNode> hosts) {
 	 */
 	public List<String> bestFirst() {
 		Map<String, String> byStorage = new LinkedHashMap<>();
-		List<String> projects = this.hosts.stream()
-			.flatMap((host) -> host.path("saved").propertyNames().stream())
-			.distinct()
-			.toList();
 		this.hosts.stream()
-			.sorted(Comparator.comparingLong((JsonNode host) -> projects.stream()
-				.filter((key) -> this.hosts.stream().anyMatch((other) -> timeOf(other, key).isAfter(timeOf(host, key))))
-				.count()))
+			.sorted(Comparator.comparingLong((JsonNode host) -> countOutdated(host, false))
+				.thenComparingLong((host) -> countOutdated(host, true)))
 			.forEachOrdered((host) -> byStorage.putIfAbsent(CliJson.text(host, "storage"), nameOf(host)));
 		return List.copyOf(byStorage.values());
 	}
@@ -46,6 +41,18 @@ public record HostRepositories(List<JsonNode> hosts) {
 			.map((host) -> "The repository of " + nameOf(host) + " has a newer backup of " + subject.fullName()
 					+ ", from " + timeOf(host, subject.key()).truncatedTo(ChronoUnit.SECONDS)
 					+ ": to take it, run this command on that host, or with --node ssh://USER@" + nameOf(host) + ".");
+	}
+
+	/** Counts the projects of which another host has a newer backup of a kind. */
+	private long countOutdated(JsonNode host, boolean isPartial) {
+		return this.hosts.stream()
+			.flatMap((other) -> other.path("saved")
+				.propertyNames()
+				.stream()
+				.filter((key) -> key.startsWith(BackupSubject.PARTIAL) == isPartial
+						&& timeOf(other, key).isAfter(timeOf(host, key))))
+			.distinct()
+			.count();
 	}
 
 	private static Instant timeOf(JsonNode host, String key) {

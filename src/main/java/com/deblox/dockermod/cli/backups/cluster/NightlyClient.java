@@ -53,14 +53,6 @@ public final class NightlyClient {
 		return CliJson.text(show(), "cluster");
 	}
 
-	/** Whether the cluster has a setup, or somebody has declined backups. */
-	public boolean isDecided() {
-		JsonNode nightly = show();
-		// an older node has no state
-		return nightly.has("state") ? !CliJson.text(nightly, "state").equals("undecided")
-				: !CliJson.text(nightly, "cluster").isEmpty();
-	}
-
 	/**
 	 * Says whether a backup is due each night, or the cluster wants none, and returns the
 	 * cluster's id.
@@ -177,9 +169,19 @@ public final class NightlyClient {
 	public void reportSaved(Stream<StoredBackup> backups) {
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		ObjectNode saved = fields.putObject("saved");
-		backups.filter((one) -> one.isComplete() && one.subject().isProject())
+		List<StoredBackup> all = backups.filter((one) -> one.counts() && one.subject().isProject())
 			.sorted(Comparator.comparing(StoredBackup::time))
-			.forEachOrdered((one) -> saved.put(one.subject().key(), one.time().toEpochMilli()));
+			.toList();
+		for (StoredBackup one : all) {
+			saved.remove(one.subject().partialKey());
+			if (one.isPartial()) {
+				saved.put(one.subject().partialKey(), one.time().toEpochMilli());
+			}
+			// without its base, it must not rank above another repository that has one
+			if (one.isComplete() || saved.has(one.subject().key())) {
+				saved.put(one.subject().key(), one.time().toEpochMilli());
+			}
+		}
 		reportHost(null, fields);
 	}
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.backups.archives.BackupContents;
 import com.deblox.dockermod.cli.backups.cluster.HostRepositories;
+import com.deblox.dockermod.cli.backups.repository.PartialBackup;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -115,7 +116,10 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 	HostRecoveryPlan withoutOutdated(HostRepositories others) {
 		Map<BackupSubject, Instant> times = new LinkedHashMap<>();
 		this.missing.forEach((subject) -> times.put(subject, Instant.EPOCH));
-		this.restores.keySet().forEach((backup) -> times.put(backup.subject(), backup.time().plus(SAME_RUN)));
+		// another repository can have the same hour together with its night
+		this.restores.keySet()
+			.forEach((backup) -> times.put(backup.subject(), new PartialBackup(backup).lacksBase()
+					? backup.time().minus(SAME_RUN) : backup.time().plus(SAME_RUN)));
 		times.forEach((subject, time) -> others.describeNewer(subject, time)
 			.ifPresent((advice) -> this.elsewhere.put(subject, advice)));
 		this.missing.removeIf(this.elsewhere::containsKey);
@@ -133,7 +137,7 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 	/** Says why no backup was chosen, and what to do. */
 	static String explainMissing(BackupSubject subject, List<StoredBackup> all) {
 		return all.stream()
-			.filter((one) -> one.isComplete() && one.subject().equals(subject))
+			.filter((one) -> one.counts() && one.subject().equals(subject))
 			.findFirst()
 			.map((first) -> "--at chooses none of its complete backups, of which the first is from " + first.shownTime()
 					+ ": name a later time, or leave the option out")
@@ -160,6 +164,7 @@ record HostRecoveryPlan(Map<StoredBackup, HostLoss.Part> restores, List<HostLoss
 			return "The backup of " + backup.subject().fullName() + " is "
 					+ TextFormat.duration(Duration.between(backup.time(), now))
 					+ " old, and lacks what was written since."
+					+ new PartialBackup(backup).describe().replaceFirst(".+", " $0")
 					+ ((backup.starts() && deployed != null && deployed.isAfter(backup.time()))
 							? " The project returns to the version of that time, so repeat its deploy of "
 									+ deployed.truncatedTo(ChronoUnit.SECONDS) + " afterwards."

@@ -38,7 +38,7 @@ final class RecoveryTable {
 	/** Whether the data of a backup is in the cluster, or would be after a dry run. */
 	boolean hasDataOf(StoredBackup backup) {
 		return has(backup, Result.RESTORED, Result.EARLIER, Result.STOPPED, Result.DATA_ONLY, Result.INCOMPLETE,
-				Result.PLANNED, Result.PLANNED_DATA);
+				Result.PLANNED, Result.PLANNED_DATA, Result.PLANNED_INCOMPLETE);
 	}
 
 	void print(BackupOutput output) {
@@ -71,8 +71,8 @@ final class RecoveryTable {
 		RESTORED("restored"), EARLIER("restored earlier"), STOPPED("restored, stopped"), LEFT_OUT("left out"),
 		DATA_ONLY("data only"), INCOMPLETE("incomplete"), FAILED("failed"), EXISTS("exists"),
 		NOT_STARTED("not started"), NO_BACKUP("no backup"), PLANNED("would be restored"),
-		PLANNED_DATA("would be data only"), WOULD_FAIL("would fail"), ELSEWHERE("newer on another host"),
-		STARTED("started"), PLANNED_START("would be started");
+		PLANNED_DATA("would be data only"), PLANNED_INCOMPLETE("would be incomplete"), WOULD_FAIL("would fail"),
+		ELSEWHERE("newer on another host"), STARTED("started"), PLANNED_START("would be started");
 
 		private final String text;
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.cli.backups.cluster.NightlyClient;
 import com.deblox.dockermod.cli.backups.cluster.NightlyLease;
 import com.deblox.dockermod.cli.backups.recovery.RecoveryTable.Result;
 import com.deblox.dockermod.cli.backups.recovery.RecoveryTable.Row;
+import com.deblox.dockermod.cli.backups.repository.PartialBackup;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.Listing;
@@ -39,9 +40,16 @@ record RestoreSeries(NightlyClient client, NightlyLease lease, BackupOutput outp
 		for (StoredBackup backup : pending) {
 			surroundingsOf(backup).findObstacle(volumes)
 				.ifPresentOrElse((obstacle) -> note(backup, Result.WOULD_FAIL, obstacle),
-						() -> note(backup, (lacksContainers(backup) && !new BackupContents(backup).wasStopped())
-								? Result.PLANNED_DATA : Result.PLANNED, ""));
+						() -> note(backup, expectedResultOf(backup), new PartialBackup(backup).describe()));
 		}
+	}
+
+	private static Result expectedResultOf(StoredBackup backup) {
+		if (!new PartialBackup(backup).lacking().isEmpty()) {
+			return Result.PLANNED_INCOMPLETE;
+		}
+		return (lacksContainers(backup) && !new BackupContents(backup).wasStopped()) ? Result.PLANNED_DATA
+				: Result.PLANNED;
 	}
 
 	/**

@@ -2,14 +2,18 @@ package com.deblox.dockermod.cli.backups.repository;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the backups to forget among those that restic's policy does not see. */
-final class Expiry {
+public final class Expiry {
 
 	private static final Duration HOURS_KEPT = Duration.ofDays(1);
 
@@ -26,13 +30,41 @@ final class Expiry {
 	static List<StoredBackup> ofHours(List<StoredBackup> backups, Instant now) {
 		Instant limit = now.plus(CLOCK_SKEW);
 		Map<String, Instant> last = backups.stream()
-			.filter((one) -> one.isComplete() && one.time().isBefore(limit))
+			.filter((one) -> one.counts() && one.time().isBefore(limit))
 			.collect(Collectors.toMap(StoredBackup::file, StoredBackup::time,
 					BinaryOperator.maxBy(Comparator.<Instant>naturalOrder())));
+		Set<StoredBackup> bases = bases(backups);
 		return backups.stream()
-			.filter((one) -> one.isHourly()
+			.filter((one) -> one.isHourly() && !bases.contains(one)
 					&& one.time().plus(HOURS_KEPT).isBefore(last.getOrDefault(one.file(), limit)))
 			.toList();
+	}
+
+	/**
+	 * Returns the hourly backups that can give way on a full disk, the oldest first. Each
+	 * subject keeps its last backup, and the one that a restore would take now.
+	 */
+	public static List<StoredBackup> spareHours(List<StoredBackup> backups, Instant now) {
+		List<StoredBackup> past = backups.stream()
+			.filter((one) -> !one.isReplaced() && one.time().isBefore(now.plus(CLOCK_SKEW)))
+			.sorted(Comparator.comparing(StoredBackup::time))
+			.toList();
+		Set<StoredBackup> kept = new HashSet<>(bases(backups));
+		kept.addAll(lastOfEach(past.stream()));
+		kept.addAll(lastOfEach(past.stream().filter(StoredBackup::counts)));
+		return past.stream().filter((one) -> one.isHourly() && !kept.contains(one)).toList();
+	}
+
+	private static Collection<StoredBackup> lastOfEach(Stream<StoredBackup> sorted) {
+		return sorted.collect(Collectors.toMap(StoredBackup::file, (one) -> one, (older, newer) -> newer)).values();
+	}
+
+	/** Returns the backups from which others take their deferred data. */
+	static Set<StoredBackup> bases(List<StoredBackup> backups) {
+		return backups.stream()
+			.filter(StoredBackup::isPartial)
+			.flatMap((one) -> one.findBase(backups).stream())
+			.collect(Collectors.toSet());
 	}
 
 	/**

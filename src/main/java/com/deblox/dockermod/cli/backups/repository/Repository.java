@@ -1,16 +1,13 @@
 package com.deblox.dockermod.cli.backups.repository;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.JoinedBackup;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
-import com.deblox.dockermod.cli.output.TextFormat;
 
 /**
  * The backups in a restic repository. Reads take no lock, so they also work with
@@ -246,9 +243,16 @@ public final class Repository {
 		}
 	}
 
+	/** Opens one of the {@link #backups()}, together with its deferred data. */
 	public InputStream open(StoredBackup backup) {
+		InputStream own = dump(backup.id(), backup.file());
+		return backup.deferred().isEmpty() ? own
+				: new JoinedBackup(own, () -> new PartialBackup(backup).base().map((id) -> dump(id, backup.file())));
+	}
+
+	private InputStream dump(String id, String file) {
 		try {
-			return start(List.of("dump", "--no-lock", backup.id(), backup.file()));
+			return start(List.of("dump", "--no-lock", id, file));
 		}
 		catch (IOException ex) {
 			throw failure(ex);
@@ -258,7 +262,7 @@ public final class Repository {
 	/**
 	 * Forgets old backups. restic counts from the newest snapshot of each file, so only
 	 * complete backups of the same subject displace a complete one. The last one that has
-	 * passed a try stays, too.
+	 * passed a try stays, too, and so does each one that an hourly backup needs.
 	 * @param before the snapshots of earlier runs, the oldest first
 	 */
 	public void tidy(List<StoredBackup> before) {
@@ -270,17 +274,28 @@ public final class Repository {
 					&& List.of(StoredBackup.WORKED, StoredBackup.VERIFIED).contains(one.tried()))
 			.sorted(Comparator.comparing((one) -> one.tried().equals(StoredBackup.WORKED)))
 			.forEachOrdered((one) -> proven.put(one.file(), "--keep-tag=" + one.mark()));
+		List<String> kept = Stream
+			.concat(proven.values().stream(), Expiry.bases(before).stream().map((one) -> "--keep-tag=" + one.mark()))
+			.distinct()
+			.toList();
 		for (String result : List.of(StoredBackup.COMPLETE, StoredBackup.INCOMPLETE)) {
 			runAlone(Stream.concat(
 					Stream.of("forget", "--tag", StoredBackup.OURS + "," + result, "--group-by", "paths", "--keep-last",
 							"1", "--keep-within", "7d", "--keep-weekly", String.valueOf(this.settings.weeks(before))),
-					proven.values().stream())
+					kept.stream())
 				.toArray(String[]::new));
 		}
 		// the runs of those without a result have died
 		forget(Stream.concat(before.stream().filter((one) -> !one.hasResult()),
 				Expiry.ofHours(backups(), this.environment.clock().instant()).stream()));
-		runAlone("prune");
+		prune();
+	}
+
+	/** Frees the room of forgotten backups. restic writes before it deletes. */
+	public void prune() {
+		runAlone(Stream
+			.concat(Stream.of("prune"), disks().roomForPrune().stream().map((size) -> "--max-repack-size=" + size))
+			.toArray(String[]::new));
 	}
 
 	/**
@@ -306,7 +321,7 @@ public final class Repository {
 		}
 	}
 
-	private void forget(Stream<StoredBackup> snapshots) {
+	public void forget(Stream<StoredBackup> snapshots) {
 		snapshots.map(StoredBackup::id)
 			.gather(Gatherers.windowFixed(500))
 			.forEach((ids) -> runAlone(Stream.concat(Stream.of("forget"), ids.stream()).toArray(String[]::new)));
@@ -321,27 +336,8 @@ public final class Repository {
 		runAlone("check", "--with-cache", "--read-data-subset=" + (day % CHECKED_PARTS + 1) + "/" + CHECKED_PARTS);
 	}
 
-	/** Fails if a disk of this host to which restic writes is nearly full. */
-	public void checkRoom() throws IOException {
-		Optional<Path> cache = Stream.of("RESTIC_CACHE_DIR", "XDG_CACHE_HOME", "HOME")
-			.flatMap((name) -> Stream
-				.ofNullable(this.settings.variables().getOrDefault(name, this.environment.variable(name))))
-			.findFirst()
-			.map(Path::of);
-		for (File folder : Stream.concat(this.settings.localFolder().stream(), cache.stream())
-			.map(Path::toFile)
-			.toList()) {
-			if (folder.getTotalSpace() > 0 && folder.getUsableSpace() < reserveOf(folder.getTotalSpace())) {
-				throw new IOException("The backup would fill the disk of " + folder + ", which has only "
-						+ TextFormat.memory(folder.getUsableSpace())
-						+ " left: free some space, or choose a repository elsewhere");
-			}
-		}
-	}
-
-	/** Returns the bytes that a run leaves free on a disk. */
-	public static long reserveOf(long total) {
-		return Math.clamp(total / 20, 256L << 20, 5L << 30);
+	public Disks disks() {
+		return new Disks(this.settings, this.environment);
 	}
 
 	@Override

@@ -40,14 +40,20 @@ public record RepositoryContents(List<StoredBackup> all) {
 			.toList();
 	}
 
-	/** Returns the finished backups, each only with its latest tags. */
+	/**
+	 * Returns the finished backups, each only with its latest tags, and those of its
+	 * {@linkplain PartialBackup base}.
+	 */
 	public List<StoredBackup> finished() {
 		Map<String, StoredBackup> latest = new LinkedHashMap<>();
 		backups().stream()
 			.filter(StoredBackup::hasResult)
 			.forEachOrdered((one) -> latest.merge(one.key(), one,
 					BinaryOperator.maxBy(Comparator.comparingInt((version) -> version.tags().size()))));
-		return List.copyOf(latest.values());
+		List<StoredBackup> finished = List.copyOf(latest.values());
+		return finished.stream()
+			.map((one) -> one.findBase(finished).map(new PartialBackup(one)::on).orElse(one))
+			.toList();
 	}
 
 	/**

@@ -43,6 +43,15 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 	/** The result of a backup behind a {@link Fence}, which only its id chooses. */
 	static final String REPLACED = "result=replaced";
 
+	/**
+	 * Marks an hourly backup that lacks only its {@link #DEFERRED} data. Its result is
+	 * {@link #INCOMPLETE}, so an older version never takes it for a complete one.
+	 */
+	public static final String PARTIAL = "partial";
+
+	/** Names a volume or a path that a backup leaves to the last complete one. */
+	public static final String DEFERRED = "deferred";
+
 	/** The archive has the compose files. */
 	public static final String STARTS = "starts";
 
@@ -133,6 +142,27 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 		return this.tags.contains(COMPLETE);
 	}
 
+	public boolean isPartial() {
+		return this.tags.contains(PARTIAL) && this.tags.contains(INCOMPLETE);
+	}
+
+	/** Whether a restore chooses it by its time. */
+	public boolean counts() {
+		return isComplete() || isPartial();
+	}
+
+	public List<String> deferred() {
+		return values(DEFERRED);
+	}
+
+	/** Finds the backup from which a restore takes the deferred data. */
+	public Optional<StoredBackup> findBase(List<StoredBackup> backups) {
+		return deferred().isEmpty() ? Optional.empty()
+				: backups.stream()
+					.filter((one) -> one.isComplete() && one.file.equals(this.file) && one.time.isBefore(this.time))
+					.max(Comparator.comparing(StoredBackup::time));
+	}
+
 	public boolean isReplaced() {
 		return this.tags.contains(REPLACED);
 	}
@@ -195,7 +225,8 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 	}
 
 	/**
-	 * Chooses among the backups of one subject. Only its id chooses an incomplete one.
+	 * Chooses among the backups of one subject. Only its id chooses one that does not
+	 * count.
 	 * @param text {@code latest}, an id, or the latest time. A day counts to its end
 	 */
 	public static Optional<StoredBackup> choose(List<StoredBackup> backups, String text, Clock clock) {
@@ -205,7 +236,7 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 		}
 		double limit = limitOf(text, clock);
 		Optional<StoredBackup> chosen = backups.stream()
-			.filter((one) -> one.isComplete() && (double) one.time().getEpochSecond() <= limit)
+			.filter((one) -> one.counts() && (double) one.time().getEpochSecond() <= limit)
 			.max(Comparator.comparing(StoredBackup::time));
 		chosen.filter((one) -> at.equals("latest") && one.time().isAfter(clock.instant().plus(CLOCK_SKEW)))
 			.ifPresent((one) -> {
@@ -229,7 +260,7 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 		}
 		double limit = limitOf(at, clock);
 		return backups.stream()
-			.filter((one) -> one.subject().equals(subject()) && !one.isComplete() && one.time().isAfter(this.time)
+			.filter((one) -> one.subject().equals(subject()) && !one.counts() && one.time().isAfter(this.time)
 					&& (double) one.time().getEpochSecond() <= limit)
 			.max(Comparator.comparing((StoredBackup one) -> !one.isReplaced()).thenComparing(StoredBackup::time))
 			.map((one) -> "The backup of " + subject().fullName() + " from " + shownTime()

@@ -163,7 +163,7 @@ public abstract class BackupRun implements BackupSeries.Destination {
 			// a snapshot from a clock that was wrong must not end all later backups
 			Instant until = this.clock.instant().plus(window());
 			this.recent = this.before.stream()
-				.filter((one) -> one.isComplete() && one.time().isAfter(since) && one.time().isBefore(until))
+				.filter((one) -> one.counts() && one.time().isAfter(since) && one.time().isBefore(until))
 				.filter((one) -> trustsOthers && accepts(one) && !snapshots.hasFenceAfter(one, until))
 				.toList();
 			if (maySkip && this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {
@@ -258,7 +258,7 @@ public abstract class BackupRun implements BackupSeries.Destination {
 			// the projects of a lost host still belong to the cluster
 			subjects.addAll(last.subjects());
 		}
-		try (Upload upload = new Upload(this.repository, StoredBackup.CLUSTER, this.cluster, this.side, this.clock)) {
+		try (Upload upload = beginUpload(StoredBackup.CLUSTER)) {
 			ClusterBackup now = ClusterBackup.collect(this.client, this.settings.folder(), subjects);
 			compare(now, present, awaited);
 			upload.open().write(now.json().toString().getBytes(StandardCharsets.UTF_8));
@@ -330,7 +330,32 @@ public abstract class BackupRun implements BackupSeries.Destination {
 
 	@Override
 	public BackupDownload.Archive store(BackupSubject subject, BackupDownload download, String file) {
-		Upload upload = new Upload(this.repository, subject, this.cluster, this.side, this.clock);
+		Upload upload = beginUpload(subject);
+		try {
+			return store(download, upload);
+		}
+		catch (CommandException ex) {
+			// only once, because each attempt can stop containers
+			if (!upload.lacksRoom() || isReplaced() || !spareHours().giveUpAll()) {
+				throw ex;
+			}
+			return store(download, beginUpload(subject));
+		}
+	}
+
+	private Upload beginUpload(BackupSubject subject) {
+		// the upkeep belongs to the cluster, and not to a host that it has replaced
+		if (!isReplaced()) {
+			attempt("The oldest hourly backups are not removed", spareHours()::makeRoom);
+		}
+		return new Upload(this.repository, subject, this.cluster, this.side, this.clock);
+	}
+
+	private SpareHours spareHours() {
+		return new SpareHours(this.repository, this.output, this.clock);
+	}
+
+	private BackupDownload.Archive store(BackupDownload download, Upload upload) {
 		BackupDownload.Archive archive = download.to(upload);
 		this.stored.add(upload.stored());
 		return archive;

@@ -14,6 +14,7 @@ import com.deblox.dockermod.cli.backups.archives.BackupOutput;
 import com.deblox.dockermod.cli.backups.cluster.ClusterObjects;
 import com.deblox.dockermod.cli.backups.cluster.NightlyClient;
 import com.deblox.dockermod.cli.backups.cluster.NightlyLease;
+import com.deblox.dockermod.cli.backups.repository.Disks;
 import com.deblox.dockermod.cli.backups.repository.Repository;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import com.deblox.dockermod.cli.output.Table;
@@ -96,7 +97,7 @@ final class BackupTries {
 		Optional<String> host = this.client.objects()
 			.usableHosts()
 			.stream()
-			.filter((node) -> node.diskFree() - 2 * backup.size() > Repository.reserveOf(node.diskTotal()))
+			.filter((node) -> node.diskFree() - 2 * backup.size() > Disks.reserveOf(node.diskTotal()))
 			.map(ClusterObjects.Host::name)
 			.max(Comparator.comparing(backup.host()::equals));
 		if (host.isEmpty()) {

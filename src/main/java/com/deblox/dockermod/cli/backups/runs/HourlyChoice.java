@@ -1,7 +1,9 @@
 package com.deblox.dockermod.cli.backups.runs;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
@@ -14,7 +16,9 @@ import com.deblox.dockermod.cli.backups.cluster.NightlyClient;
 import com.deblox.dockermod.cli.backups.repository.Repository;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import com.deblox.dockermod.cli.connection.DryRun;
+import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Chooses what one hourly run saves, and remembers what it has left out. */
 final class HourlyChoice {
@@ -28,6 +32,8 @@ final class HourlyChoice {
 	private final List<BackupSubject> left = new ArrayList<>();
 
 	private final List<String> missed = new ArrayList<>();
+
+	private final Map<BackupSubject, List<String>> deferred = new HashMap<>();
 
 	HourlyChoice(NightlyClient client, boolean isLive, BackupOutput output) {
 		this.client = client;
@@ -48,18 +54,20 @@ final class HourlyChoice {
 		if (BackupSubject.allOf(list.path("changing")).contains(subject)) {
 			return miss(subject, "is busy, and waits for the next hour");
 		}
+		JsonNode preview;
 		try {
-			if (!this.isLive && needsStop(subject)) {
-				this.left.add(subject);
-				this.output.say(subject.fullName() + " is saved only at night, because a container without the label "
-						+ Labels.BACKUP + " writes to its data.");
-				return false;
-			}
+			preview = this.isLive ? MissingNode.getInstance() : previewStops(subject);
 		}
 		catch (CommandException ex) {
 			return miss(subject, "cannot be saved now (" + ex.getMessage() + ")");
 		}
-		boolean isSlow = before.reversed()
+		CliJson.texts(preview, "notes").forEach((note) -> this.output.warning(subject.fullName() + ": " + note));
+		boolean needsStop = preview.path("nodes").valueStream().anyMatch((node) -> node.path("stops").asBoolean(false));
+		if (needsStop && !defers(subject, preview.path("split"))) {
+			return false;
+		}
+		// the time of a complete backup says nothing about that of a part
+		boolean isSlow = !needsStop && before.reversed()
 			.stream()
 			.filter((one) -> one.subject().equals(subject) && one.isComplete())
 			.limit(1)
@@ -68,19 +76,40 @@ final class HourlyChoice {
 				+ Repository.HOURLY_LIMIT.toMinutes() + " minutes");
 	}
 
-	private boolean needsStop(BackupSubject subject) {
+	private JsonNode previewStops(BackupSubject subject) {
 		try {
-			return this.client.previewStops(subject)
-				.path("nodes")
-				.valueStream()
-				.anyMatch((node) -> node.path("stops").asBoolean(false));
+			return this.client.previewStops(subject);
 		}
 		catch (CommandException ex) {
 			// the refusal can concern only the stop
-			DryRun.preview(this.client.node(), DockerPath.of("cluster", "backups", "preview").with("empty", true),
-					subject.toOrder());
+			return DryRun.preview(this.client.node(),
+					DockerPath.of("cluster", "backups", "preview").with("empty", true), subject.toOrder());
+		}
+	}
+
+	/** Decides on a subject that needs a stop. A node of the release sends no split. */
+	private boolean defers(BackupSubject subject, JsonNode split) {
+		List<String> sources = CliJson.texts(split, "deferred");
+		String reason = "a container without the label " + Labels.BACKUP + " writes to ";
+		if (!subject.isProject() || sources.isEmpty() || !split.path("hasRest").asBoolean(false)) {
+			this.left.add(subject);
+			this.output.say(subject.fullName() + " is saved only at night, because " + reason + "its data.");
 			return false;
 		}
+		String obstacle = CliJson.text(split, "obstacle");
+		if (!obstacle.isEmpty()) {
+			return miss(subject, "is saved only at night, because " + obstacle + ": set the label " + Labels.BACKUP
+					+ " on the services that write to " + String.join(", ", sources));
+		}
+		this.deferred.put(subject, sources);
+		this.output.say("Of " + subject.fullName() + ", the data of " + String.join(", ", sources)
+				+ " is saved only at night, because " + reason + "it.");
+		return true;
+	}
+
+	/** Returns the volumes and paths that the backup of a chosen subject leaves out. */
+	List<String> deferred(BackupSubject subject) {
+		return this.deferred.getOrDefault(subject, List.of());
 	}
 
 	private boolean miss(BackupSubject subject, String reason) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.backups.runs;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -15,7 +16,7 @@ import com.deblox.dockermod.cli.backups.repository.Repository;
 import com.deblox.dockermod.cli.backups.repository.StoredBackup;
 import tools.jackson.databind.JsonNode;
 
-/** One hourly backup: the archives that need no stop, and the cluster's part. */
+/** One hourly backup: all data that needs no stop, and the cluster's part. */
 public final class HourlyRun extends BackupRun {
 
 	private static final Duration RECENT = Duration.ofMinutes(5);
@@ -87,6 +88,11 @@ public final class HourlyRun extends BackupRun {
 	@Override
 	public boolean takes(BackupSubject subject, Supplier<JsonNode> list) {
 		return this.choice.takes(subject, list.get(), before());
+	}
+
+	@Override
+	public List<String> deferred(BackupSubject subject) {
+		return this.choice.deferred(subject);
 	}
 
 }

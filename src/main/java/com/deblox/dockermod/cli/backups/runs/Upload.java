@@ -50,6 +50,8 @@ final class Upload implements BackupDownload.Store {
 
 	private long size;
 
+	private boolean lacksRoom;
+
 	private @Nullable StoredBackup stored;
 
 	Upload(Repository repository, BackupSubject subject, String cluster, ClusterSide side, Clock clock) {
@@ -63,7 +65,7 @@ final class Upload implements BackupDownload.Store {
 
 	@Override
 	public OutputStream open() throws IOException {
-		this.repository.checkRoom();
+		checkRoom();
 		return new OutputStream() {
 			@Override
 			public void write(int one) throws IOException {
@@ -84,7 +86,7 @@ final class Upload implements BackupDownload.Store {
 					StoredBackup.fileOf(this.subject), "--tag", String.join(",", firstTags())));
 		}
 		if (this.size / CHECKED_BYTES != (this.size + length) / CHECKED_BYTES) {
-			this.repository.checkRoom();
+			checkRoom();
 		}
 		this.size += length;
 		try {
@@ -95,6 +97,21 @@ final class Upload implements BackupDownload.Store {
 			this.restic.finish();
 			throw ex;
 		}
+	}
+
+	private void checkRoom() throws IOException {
+		try {
+			this.repository.disks().checkRoom();
+		}
+		catch (IOException ex) {
+			this.lacksRoom = this.repository.disks().areTight();
+			throw ex;
+		}
+	}
+
+	/** Whether it has ended to leave room on the disk of the repository. */
+	boolean lacksRoom() {
+		return this.lacksRoom;
 	}
 
 	private List<String> firstTags() {
@@ -109,7 +126,12 @@ final class Upload implements BackupDownload.Store {
 	public void commit(BackupDownload.Archive archive) throws IOException {
 		BackupManifest manifest = archive.manifest();
 		List<String> tags = new ArrayList<>(BackupContents.tagsOf(manifest));
-		tags.add(archive.errors().isEmpty() ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE);
+		boolean isPartial = !manifest.deferred().isEmpty();
+		tags.add((archive.errors().isEmpty() && !isPartial) ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE);
+		if (archive.errors().isEmpty() && isPartial) {
+			tags.add(StoredBackup.PARTIAL);
+		}
+		manifest.deferred().forEach((source) -> tags.add(StoredBackup.tag(StoredBackup.DEFERRED, source)));
 		tags.add(StoredBackup.tag("seconds", Math.max(0, this.began.until(this.clock.instant()).toSeconds())));
 		if (this.subject.isProject() && manifest.hasProject()) {
 			tags.add(StoredBackup.STARTS);
@@ -165,14 +187,9 @@ final class Upload implements BackupDownload.Store {
 	public void close() {
 		if (this.restic != null) {
 			this.restic.close();
-			try {
-				this.repository.checkRoom();
-			}
-			catch (IOException full) {
-				// one archive that is too large must leave room for the next ones
-				if (this.stored == null) {
-					this.repository.runAlone("prune");
-				}
+			// one archive that is too large must leave room for the next ones
+			if (this.stored == null && (this.lacksRoom || this.repository.disks().areTight())) {
+				this.repository.prune();
 			}
 		}
 	}

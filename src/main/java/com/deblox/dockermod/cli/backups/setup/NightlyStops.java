@@ -25,7 +25,7 @@ record NightlyStops(NightlyClient client, BackupOutput output) {
 			if (hourly) {
 				bySubject.keySet()
 					.forEach((name) -> this.output
-						.say("The " + name + " is saved only at night, because its backup needs a stop."));
+						.say("The " + name + " has data that is saved only at night, because its copy needs a stop."));
 			}
 			List<String> stopped = bySubject.values().stream().flatMap(List::stream).distinct().toList();
 			this.output.say(stopped.isEmpty() ? "The setup has found no container that stops for the backup."

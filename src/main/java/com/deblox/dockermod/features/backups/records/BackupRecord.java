@@ -151,7 +151,8 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * the setup; 0 without hourly backups
 	 * @param error why its last hourly run was not complete, or an empty string
 	 * @param saved the time of each project's last complete backup in the repository, by
-	 * the key of its subject
+	 * the key of its subject. A later partial one counts, and is also under the
+	 * {@link BackupSubject#partialKey()}
 	 * @param daemon tells the host from a new installation under its name; {@code null}
 	 * if an older node has written the record
 	 * @param live whether its nights stop no container, or {@code null} until a command

@@ -8,6 +8,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -49,6 +51,9 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	/** It has a record of its own, because older nodes would drop a new field. */
 	private static final BackupSubject DECLINED = new BackupSubject(BackupSubject.CLUSTER.kind(), "declined", "", "");
 
+	/** Begins the error of a partial backup, which the next one takes back. */
+	private static final String OF_PARTIAL = "In the hourly backup: ";
+
 	private final DurableMap<BackupRecord> map;
 
 	private final BackupSubjects subjects;
@@ -72,12 +77,30 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 	 * Records the end of a backup. It does not throw, because the archive matters more.
 	 * @param error why it is not complete, or an empty string
 	 */
-	public synchronized void note(MoveOrder order, String error) {
+	public void note(MoveOrder order, String error) {
+		note(order, (last) -> Optional.of(ended(last, error)));
+	}
+
+	/**
+	 * Records the end of a partial backup. It is no complete one, and does not hide the
+	 * failure of one.
+	 */
+	public void notePartial(MoveOrder order, String error) {
+		note(order,
+				(last) -> Optional.of(last)
+					.filter((one) -> one.error().isEmpty() || one.error().startsWith(OF_PARTIAL))
+					.map((one) -> error.isEmpty() ? one.withoutError() : ended(one, OF_PARTIAL + error)));
+	}
+
+	private BackupRecord ended(BackupRecord last, String error) {
+		return last.ended(this.clock.millis(), error, this.subjects.daemonOf(last.subject()));
+	}
+
+	private synchronized void note(MoveOrder order, Function<BackupRecord, Optional<BackupRecord>> change) {
 		try {
 			BackupSubjects.Found found = this.subjects.find(order);
 			if (found != null) {
-				write(found.subject(),
-						(last) -> last.ended(this.clock.millis(), error, this.subjects.daemonOf(found.subject())));
+				change.apply(get(found.subject())).ifPresent(this.map::write);
 			}
 		}
 		catch (RuntimeException ex) {
@@ -267,7 +290,18 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.map((last) -> new Last((last.completed() > 0) ? Instant.ofEpochMilli(last.completed()).toString() : null,
 					last.error().isEmpty() ? null : Instant.ofEpochMilli(last.changed()).toString(),
 					last.error().isEmpty() ? null : last.error(),
-					(last.restore() != null) ? show(last.restore()) : null))
+					(last.restore() != null) ? show(last.restore()) : null, partialAfter(last)))
+			.orElse(null);
+	}
+
+	/** The hosts report what their repositories have. */
+	private @Nullable String partialAfter(BackupRecord last) {
+		return setups().stream()
+			.flatMap((host) -> Stream
+				.ofNullable(Objects.requireNonNull(host.setup()).saved().get(last.subject().partialKey())))
+			.filter((time) -> time > last.completed())
+			.max(Comparator.naturalOrder())
+			.map((time) -> Instant.ofEpochMilli(time).toString())
 			.orElse(null);
 	}
 

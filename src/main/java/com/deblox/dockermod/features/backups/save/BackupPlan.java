@@ -182,7 +182,8 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		this.selection.volumes()
 			.stream()
 			.filter((volume) -> HostVolumes.isFolder(volume)
-					&& UnixPaths.isIn(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), paths))
+					&& UnixPaths.isIn(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), paths)
+					&& !UnixPaths.isIn(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), this.choice.left()))
 			.forEach((volume) -> volumes.add(volume.name()));
 		volumes.removeIf((name) -> replaced().contains(HostVolumes.tree(name)));
 		Stream<String> emptied = replaced().stream().flatMap((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)));
@@ -283,7 +284,20 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 						.noneMatch((report) -> UnixPaths.isIn(report.source(), List.of(left))))
 					.toList(),
 				images.describe(this.selection.containers()),
-				(project != null) ? project.without(this.selection.order().leave()) : null, holds, this.notes);
+				(project != null) ? project.without(this.selection.order().leave()) : null, holds, this.notes,
+				HourlySplit.of(writers(self).writtenBy(toStop), this.reports, changingTrees(),
+						this.dumps.stream().map(DumpPlan::dump).toList()));
+	}
+
+	/** Returns the trees with data, as opposed to the files of a deploy. */
+	private List<String> changingTrees() {
+		return Stream.concat(
+				volumes().filter((volume) -> !FileVolume.isName(volume.name()))
+					.map((volume) -> HostVolumes.tree(nameInArchive(volume))),
+				this.reports.stream()
+					.flatMap((report) -> Stream.ofNullable(report.copy()))
+					.filter((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)).anyMatch(this.choice::isWritten)))
+			.toList();
 	}
 
 	/**
@@ -303,11 +317,12 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 	 * @param holds what the backup holds on this host
 	 * @param notes why some databases cannot be saved while they run. An older node sends
 	 * none
+	 * @param split {@code null} if an older node has made the plan
 	 */
 	public record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
 			List<String> stopped, List<MountReport> mounts, Map<String, String> staying, List<String> unmatched,
 			List<SavedContainer> containers, @Nullable SavedProject project, List<HoldScope> holds,
-			@Nullable List<String> notes) {
+			@Nullable List<String> notes, @Nullable HourlySplit split) {
 
 		/**
 		 * The key of a folder that the containers only read, so any host's copy will do.

@@ -151,7 +151,7 @@ public final class Backups {
 				blobs, fields, errors, listener,
 				(mode == BackupMode.STOP && found.size() > 1) ? reserve(summaries, context) : null);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
-		if (!errors.isEmpty()) {
+		if (!errors.isEmpty() || !listener.deferred().isEmpty()) {
 			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
 		}
 		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
@@ -215,6 +215,7 @@ public final class Backups {
 			Objects.requireNonNullElse(plan.notes(), List.<String>of()).forEach(fields::addNote);
 		});
 		PlannedFields.addMounts(found, plans, fields);
+		PlannedFields.addSplit(plans.values(), preview);
 		fields.setErrors(errors);
 		return preview;
 	}

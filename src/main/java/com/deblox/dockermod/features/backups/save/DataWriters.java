@@ -132,6 +132,15 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 		return running;
 	}
 
+	/** Returns the mounts because of which a backup stops some containers. */
+	List<MountPoint> writtenBy(List<ContainerDetails> toStop) {
+		return toStop.stream()
+			.filter((one) -> !mayRun(one))
+			.flatMap(ContainerDetails::mounts)
+			.filter((mount) -> !mount.isReadOnly() && isSaved(mount))
+			.toList();
+	}
+
 	/** A start would repeat a command, and a stop would remove a container with --rm. */
 	private static boolean isStoppable(ContainerDetails container, Project project) {
 		return !Project.isOneOff(container) && !project.isInitService(container) && !container.hasAutoRemove()

@@ -210,6 +210,9 @@ public final class MergedBackup extends ProducedStream {
 		manifest.finish(this.accounts);
 		checkMounts(manifest);
 		manifest.setErrors(this.errors);
+		if (!this.listener.deferred().isEmpty()) {
+			manifest.defer(this.listener.deferred());
+		}
 		return this.checksums.end(manifest.json());
 	}
 
@@ -262,6 +265,11 @@ public final class MergedBackup extends ProducedStream {
 		/** Whether its client would notice the problems in the manifest. */
 		default boolean showsProblems() {
 			return false;
+		}
+
+		/** Returns what its client has left out, and will take from an earlier backup. */
+		default List<String> deferred() {
+			return List.of();
 		}
 
 		/** The reader has taken all bytes. The manifest can still name missing data. */

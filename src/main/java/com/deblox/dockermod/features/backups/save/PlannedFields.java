@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.backups.save;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -7,6 +8,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.moves.SourceFinder;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes what the plans of the hosts say into the manifest of a backup. */
 final class PlannedFields {
@@ -32,6 +35,20 @@ final class PlannedFields {
 			else {
 				manifest.addMountsUnknownOn(host.node().value());
 			}
+		}
+	}
+
+	/** Tells a preview what can be saved without a stop, if all hosts can tell. */
+	static void addSplit(Collection<BackupPlan.Summary> plans, ObjectNode preview) {
+		List<HourlySplit> splits = plans.stream().flatMap((plan) -> Stream.ofNullable(plan.split())).toList();
+		if (splits.size() == plans.size()) {
+			HourlySplit all = splits.stream().reduce(new HourlySplit(List.of(), false, ""), HourlySplit::and);
+			HourlySplit split = plans.stream()
+				.flatMap((plan) -> Stream.ofNullable(plan.project()))
+				.findFirst()
+				.map(all::keeping)
+				.orElse(all);
+			preview.set("split", JsonMapper.shared().valueToTree(split));
 		}
 	}
 

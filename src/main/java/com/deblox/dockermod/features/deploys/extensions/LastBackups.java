@@ -22,10 +22,11 @@ public interface LastBackups {
 	 * @param completed the time of the last complete one
 	 * @param failed the time of a later one that has failed, or that lacks data
 	 * @param error the reason
+	 * @param partial the time of a later one that has all data that needs no stop
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	public record Last(@Nullable String completed, @Nullable String failed, @Nullable String error,
-			@Nullable LastRestore restore) {
+			@Nullable LastRestore restore, @Nullable String partial) {
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.backups.archives.BackupContents;
@@ -103,6 +104,25 @@ class HostRecoveryPlanTests {
 			.anySatisfy((text) -> assertThat(text).contains("name a later time").doesNotContain("--forget"))
 			.anyMatch((text) -> text.contains("--forget wiki"))
 			.noneMatch((text) -> text.contains("--forget shop"));
+	}
+
+	@Test
+	void hourWithoutItsNightGivesWayToARepositoryThatHasBoth() {
+		StoredBackup hour = new StoredBackup("0123456789", NOON, "shop.tar",
+				List.of("kind=project", "name=shop", StoredBackup.INCOMPLETE, StoredBackup.PARTIAL, "deferred=files"));
+		long earlier = NOON.minusSeconds(60).toEpochMilli();
+		HostRepositories hosts = new HostRepositories(Stream
+			.of(Map.of("dockerInstance", "new", "storage", "new", "saved",
+					Map.of("partial/project//shop/", NOON.toEpochMilli())),
+					Map.of("dockerInstance", "old", "storage", "old", "saved",
+							Map.of("partial/project//shop/", earlier, "project//shop/", earlier)))
+			.<JsonNode>map(JsonMapper.shared()::valueToTree)
+			.toList());
+		HostRecoveryPlan plan = HostRecoveryPlan.of(this.loss, List.of(hour), "latest", List.of(),
+				Clock.fixed(NOON, ZoneOffset.UTC));
+		assertThat(plan.backups()).hasSize(1);
+		assertThat(plan.withoutOutdated(hosts).elsewhere().get(hour.subject())).contains("The repository of old");
+		assertThat(hosts.bestFirst()).containsExactly("old", "new");
 	}
 
 	private HostRecoveryPlan plan(List<String> skipped) {

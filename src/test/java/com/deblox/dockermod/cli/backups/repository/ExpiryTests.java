@@ -28,16 +28,36 @@ class ExpiryTests {
 			only failures            | shop hour incomplete 30, shop hour incomplete 2                      | 30
 			a clock that was ahead   | shop hour complete 2, shop hour complete -100                        | ''
 			any order                | shop hour complete 0, shop hour complete 30                          | 30
+			a partial counts as last | shop hour partial 30, shop hour partial 0, shop night complete 40    | 30
+			an hour needs its base   | shop hour complete 50, shop hour complete 40, shop hour partial 0    | 50
 			""")
 	void hourlyBackupExpiresADayBeforeTheLastCompleteOne(String name, String backups, String expired) {
 		assertThat(agesOf(Expiry.ofHours(parse(backups), NOW))).isEqualTo(expired);
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', textBlock = """
+			the oldest first       | shop hour complete 2, shop hour complete 3, shop hour complete 1     | 3 2
+			no night               | shop night complete 30, shop night complete 6, shop hour complete 7  | 7
+			each project has one   | wiki hour complete 9, shop hour complete 2, shop hour complete 1     | 2
+			a failure is no backup | shop hour complete 3, shop hour incomplete 2, shop hour incomplete 1 | 2
+			an hour needs its base | shop hour complete 3, shop hour partial 2, shop hour partial 1       | 2
+			replaced data stays    | shop hour replaced 3, shop hour complete 2, shop hour replaced 1     | ''
+			a clock that was ahead | shop hour complete 2, shop hour complete -100                        | ''
+			""")
+	void fullDiskTakesOnlyHoursThatNoLastBackupNeeds(String name, String backups, String spare) {
+		assertThat(agesOf(Expiry.spareHours(parse(backups), NOW))).isEqualTo(spare);
 	}
 
 	private static List<StoredBackup> parse(String backups) {
 		return Stream.of(backups.split(", ", -1))
 			.map((one) -> one.split(" ", -1))
 			.map((words) -> new StoredBackup(words[3], NOW.minus(Duration.ofHours(Long.parseLong(words[3]))), words[0],
-					List.of(words[1].equals("hour") ? StoredBackup.HOURLY : StoredBackup.OURS, "result=" + words[2])))
+					words[2].equals("partial")
+							? List.of(StoredBackup.HOURLY, StoredBackup.INCOMPLETE, StoredBackup.PARTIAL,
+									"deferred=files")
+							: List.of(words[1].equals("hour") ? StoredBackup.HOURLY : StoredBackup.OURS,
+									"result=" + words[2])))
 			.toList();
 	}
 

@@ -70,12 +70,44 @@ class BackupRecordsTests {
 		add("shop", "a", "a", "shop_data");
 		recordsAt(0).note(SHOP, "");
 		recordsAt(1).note(SHOP, "the disk is full");
-		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b")))
-			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full", null));
+		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b"))).isEqualTo(
+				new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full", null, null));
 		assertThat(recordsAt(2).of(new ProjectId("shop", "ann", "a"))).isNull();
 		assertThat(recordsAt(2).problems()).extracting(Problem::output).containsExactly("the disk is full");
 		recordsAt(2).note(SHOP, "");
 		assertThat(recordsAt(3).problems()).isEmpty();
+	}
+
+	@Test
+	void partialBackupIsNoCompleteOneAndTakesBackOnlyItsOwnFailure() {
+		add("shop", "a", "a", "shop_data");
+		recordsAt(0).note(SHOP, "");
+		recordsAt(1).notePartial(SHOP, "the dump has failed");
+		assertThat(recordsAt(1).problems()).extracting(Problem::output)
+			.containsExactly("In the hourly backup: the dump has failed");
+		recordsAt(2).notePartial(SHOP, "");
+		assertThat(recordsAt(2).of(new ProjectId("shop", "", "a")))
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null));
+		recordsAt(3).note(SHOP, "the night has failed");
+		recordsAt(4).notePartial(SHOP, "the dump has failed");
+		recordsAt(5).notePartial(SHOP, "");
+		assertThat(recordsAt(5).problems()).extracting(Problem::output).containsExactly("the night has failed");
+	}
+
+	@Test
+	void partialBackupThatAHostReportsShowsUntilTheNextCompleteOne() {
+		add("shop", "a", "a", "shop_data");
+		ProjectId shop = new ProjectId("shop", "", "a");
+		recordsAt(0).notePartial(SHOP, "");
+		BackupRecord.Setup setup = new BackupRecord.Setup("", 0, 0, "",
+				Map.of("partial/project//shop/", Instant.parse("2030-01-01T01:00:00Z").toEpochMilli()), null, null);
+		recordsAt(1).write(new BackupSubject("host", "a", "", ""),
+				(last) -> BackupRecord.ofSetup(last.subject(), 0, setup));
+		assertThat(recordsAt(1).of(shop))
+			.isEqualTo(new LastBackups.Last(null, null, null, null, "2030-01-01T01:00:00Z"));
+		recordsAt(2).note(SHOP, "");
+		assertThat(recordsAt(2).of(shop))
+			.isEqualTo(new LastBackups.Last("2030-01-01T02:00:00Z", null, null, null, null));
 	}
 
 	@Test
@@ -130,7 +162,7 @@ class BackupRecordsTests {
 				Map.of(Labels.PROJECT, "shop", Caller.OWNER, "ann"), 1, List.of()));
 		recordsAt(0).note(SHOP, "");
 		assertThat(recordsAt(0).of(new ProjectId("shop", "ann", "a")))
-			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null));
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null));
 	}
 
 	@Test

@@ -100,7 +100,7 @@ class BackupsTests {
 
 	private static BackupPlan.Summary plan(Map<String, String> sources, boolean stops, List<String> unmatched) {
 		return new BackupPlan.Summary(sources, true, stops, List.of(), List.of(), List.of(), Map.of(), unmatched,
-				List.of(), null, List.of(), List.of());
+				List.of(), null, List.of(), List.of(), null);
 	}
 
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,

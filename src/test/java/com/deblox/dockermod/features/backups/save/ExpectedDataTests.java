@@ -122,7 +122,7 @@ class ExpectedDataTests {
 		when(this.resources.volumes()).thenReturn(List
 			.of(new ResourceEntry(ResourceEntry.Kind.VOLUME, volume, lost, "p", null, VolumeStorage.HOST, null, SELF)));
 		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), List.of(),
-				List.of(), Map.of(), List.of(), List.of(), FILES, List.of(), List.of());
+				List.of(), Map.of(), List.of(), List.of(), FILES, List.of(), List.of(), null);
 		assertThat(new ExpectedData(containers, this.resources, this.hosts, mock(), this.projects, mock(), mock(),
 				this.rules, mock())
 			.needsNothingFrom(lost, List.of(plan), RequestContext.ofNode())).isEqualTo(costsNothing);
@@ -160,7 +160,7 @@ class ExpectedDataTests {
 		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), List.of(),
 				List.of(), Map.of(), List.of(),
 				List.of(new SavedContainer("web", "web", "1", true, "", "", List.of(), Map.of())), FILES, List.of(),
-				List.of());
+				List.of(), null);
 		return String.join(" ",
 				new ExpectedData(containers, this.resources, this.hosts, catalog, this.projects, mock(), mock(),
 						this.rules, mock())
