@@ -11,6 +11,10 @@ import com.deblox.dockermod.features.deploys.checks.ServiceMounts.Replica;
 record StorageChange(Replica replica, String service, String path, MountedStorage before, MountedStorage after) {
 
 	String explainChange() {
+		if (this.before.kind() == Kind.FOLDER && this.after.kind() == Kind.FILES) {
+			return had() + ", and would see your files in the place of that folder: give each subfolder to which it "
+					+ "has written a mount of its own, without :ro, and then accept this change. The folder stays on its host.";
+		}
 		String name = "'name: " + this.before.source() + "'";
 		String remedy = (this.before.kind() == Kind.FOLDER)
 				? "mount " + this.before.source() + " there, by this absolute path"
