@@ -558,6 +558,9 @@
 			<plugin>
 				<groupId>org.cyclonedx</groupId>
 				<artifactId>cyclonedx-maven-plugin</artifactId>
+				<configuration>
+					<includeProvidedScope>false</includeProvidedScope>
+				</configuration>
 			</plugin>
 			<!-- the Debian package: first the files as on a host, then the archive -->
 			<plugin>

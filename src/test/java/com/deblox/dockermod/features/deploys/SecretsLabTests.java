@@ -103,7 +103,8 @@ class SecretsLabTests extends LabTests {
 		DeployLab.docker("secret", "create", "key",
 				Files.writeString(this.folder.resolve("key"), MARK + "\0k").toString());
 		shop().write(".env", "WORD=own\nURL=x:${WORD}");
-		assertThat(deploy(0)).contains("secret WORD counts");
+		assertThat(deploy(1)).contains("secret WORD counts");
+		run(0, shop().words("--from-checkout", "--accept", "shadowed-secret"));
 		assertThat(values()).isEqualTo(FIRST + "|70:400|" + MARK + "\0k");
 		assertThat(DeployLab.docker("exec", WEB, "env")).contains("URL=x:" + FIRST);
 		assertThat(deploy(0)).containsPattern("web +keep");

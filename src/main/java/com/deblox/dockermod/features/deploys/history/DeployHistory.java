@@ -247,8 +247,9 @@ public final class DeployHistory {
 	}
 
 	/**
-	 * Forgets a deploy that only repeats the last one, which gets its volumes and
-	 * replaced containers. It stays if it tells an unfinished one that it is superseded.
+	 * Forgets a deploy that only repeats the last one, which gets its volumes, its
+	 * findings and its replaced containers. It stays if it tells an unfinished one that
+	 * it is superseded.
 	 */
 	public void mergeRepeated(Deploy deploy) {
 		DeployReport report = deploy.described();
@@ -258,6 +259,7 @@ public final class DeployHistory {
 			.filter((last) -> deploy.repeats(last) && unfinished(deploy.project()).isEmpty())
 			.ifPresent((last) -> {
 				DeployReport merged = last.described()
+					.withFindingsOf(report)
 					.ended(report.services(),
 							report.replaced().isEmpty() ? last.described().replaced() : report.replaced());
 				if (!merged.equals(last.report())) {

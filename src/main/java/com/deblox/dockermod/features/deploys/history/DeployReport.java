@@ -67,6 +67,19 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 			.flatMap((paths) -> paths.values().stream());
 	}
 
+	/**
+	 * Takes the findings of a deploy that has repeated this one, and keeps its own
+	 * acceptances.
+	 */
+	DeployReport withFindingsOf(DeployReport repetition) {
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+				this.replaced, this.failure, this.pulled,
+				Stream.concat(repetition.findings.stream(), this.findings.stream().filter(Finding::accepted))
+					.distinct()
+					.limit(MOST_FINDINGS)
+					.toList());
+	}
+
 	DeployReport with(Failure failure) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
 				this.replaced, failure, this.pulled, this.findings);
