@@ -171,6 +171,38 @@ class OfficialImagesLabTests extends AbstractRestoreLabTests {
 	}
 
 	@Test
+	void hourLeavesAServerWhoseMethodCannotWorkToTheNight() throws IOException {
+		load("postgres", "postgres:17-alpine");
+		deploy(0, "node1",
+				project("""
+						services:
+						  fine: {%s, volumes: ['fine:/var/lib/postgresql/data']}
+						  minimal: {%1$s, volumes: ['minimal:/var/lib/postgresql/data'], command: -c wal_level=minimal -c max_wal_senders=0}
+						  late: {%1$s, volumes: ['late:/var/lib/postgresql/data']}
+						volumes: {fine: {}, minimal: {}, late: {}}
+						"""
+					.formatted(POSTGRES)));
+		List<String> services = List.of("fine", "minimal", "late");
+		services.forEach((service) -> sh("bank-" + service + "-1",
+				"psql -U postgres -c \"CREATE TABLE t AS SELECT 'night' v\""));
+		backups(0, "setup " + this.folder + "/repository");
+		backups(0, "run");
+		services.forEach((service) -> await(60).ignoreExceptions()
+			.until(() -> !sh("bank-" + service + "-1", "psql -U postgres -c \"UPDATE t SET v = 'noon'\"").isEmpty()));
+		List<String> starts = services.stream().map(OfficialImagesLabTests::startOf).toList();
+		sh("bank-late-1", "touch $PGDATA/unreadable && chmod 600 $PGDATA/unreadable");
+		assertThat(backups(4, "run --hourly")).containsPattern("bank +incomplete");
+		assertThat(backups(0, "run --hourly"))
+			.contains("bank-minimal-1 cannot be saved while it runs", "bank-late-1 cannot be saved while it runs",
+					"bank_late, bank_minimal is saved only at night, because its copy needs a stop")
+			.containsPattern("bank +partial");
+		assertThat(services).map(OfficialImagesLabTests::startOf).isEqualTo(starts);
+		MoveLab.withRepository(this.folder, "dockermod backups restore bank --at latest --as try");
+		assertThat(services).map((service) -> sh("try-" + service + "-1", "psql -U postgres -Atc 'TABLE t'"))
+			.containsExactly("noon", "night", "night");
+	}
+
+	@Test
 	void deployObjectsToASiteThatEachNightWouldStop() throws IOException {
 		String site = "services: {web: {image: busybox, IDLE, volumes: [/uploads], labels: {dockermod.domain: bank.internal, dockermod.port: 80%s}}}";
 		assertThat(preview(site.formatted(""))).doesNotContain("nightly backup");

@@ -88,6 +88,7 @@ class HourlyRecoveryLabTests extends AbstractDeadHostLabTests {
 		assertThat(run(4, "backups restore grown --at latest --replace")).contains("The data of grown_cache is from",
 				"lacks grown_queue");
 		assertThat(containers).map((name) -> sh(name, "cat /d/rows")).containsExactly("noon", "night", "later");
+		removeFormerData();
 	}
 
 	@Test
@@ -110,6 +111,31 @@ class HourlyRecoveryLabTests extends AbstractDeadHostLabTests {
 			.contains("The data of " + queue + " is from");
 		assertThat(MoveLab.onDaemon("node2", "run --rm -v " + site + ":/d busybox cat /d/rows /d/queue/rows").lines())
 			.containsExactly("noon", "night");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void mountThatAnHourLeavesOutIsNeitherTakenForVanishedNorForgotten() throws IOException {
+		deploy(node1, "kept", "node2", TWO_SERVICES);
+		List<String> containers = List.of("kept-db-1", "kept-cache-1");
+		containers.forEach((name) -> sh(name, "echo night >/d/rows"));
+		run(0, "backups run");
+		assertThat(run(0, "backups run --hourly")).containsPattern("kept +partial").doesNotContain("vanished");
+		sh("kept-cache-1", "rm /d/rows");
+		assertThat(run(4, "backups run")).contains("kept_cache on node2 has vanished");
+
+		sh("kept-db-1", "echo noon >/d/rows");
+		assertThat(run(0, "backups run --hourly")).containsPattern("kept +partial");
+		assertThat(problems("backup-failed")).contains("kept_cache has vanished");
+		run(0, "backups restore kept --at latest --replace");
+		assertThat(containers).map((name) -> sh(name, "cat /d/rows")).containsExactly("noon", "night");
+		await(30).untilAsserted(() -> assertThat(problems("backup-failed")).doesNotContain("kept_cache has vanished"));
+		removeFormerData();
+	}
+
+	/** A purge keeps the volumes from before a restore. */
+	private static void removeFormerData() {
+		MoveLab.clear();
 	}
 
 	private static String sql(String statement) {

@@ -90,10 +90,10 @@ final class HourlyChoice {
 	/** Decides on a subject that needs a stop. A node of the release sends no split. */
 	private boolean defers(BackupSubject subject, JsonNode split) {
 		List<String> sources = CliJson.texts(split, "deferred");
-		String reason = "a container without the label " + Labels.BACKUP + " writes to ";
+		String reason = " is saved only at night, because its copy needs a stop (see the label " + Labels.BACKUP + ").";
 		if (!subject.isProject() || sources.isEmpty() || !split.path("hasRest").asBoolean(false)) {
 			this.left.add(subject);
-			this.output.say(subject.fullName() + " is saved only at night, because " + reason + "its data.");
+			this.output.say(subject.fullName() + reason);
 			return false;
 		}
 		String obstacle = CliJson.text(split, "obstacle");
@@ -102,8 +102,7 @@ final class HourlyChoice {
 					+ " on the services that write to " + String.join(", ", sources));
 		}
 		this.deferred.put(subject, sources);
-		this.output.say("Of " + subject.fullName() + ", the data of " + String.join(", ", sources)
-				+ " is saved only at night, because " + reason + "it.");
+		this.output.say("Of " + subject.fullName() + ", the data of " + String.join(", ", sources) + reason);
 		return true;
 	}
 
