@@ -24,16 +24,20 @@ record BackupChoice(Action action, String location, List<Facts> servers) {
 
 	static final String DEFAULT_FOLDER = "/srv/backups";
 
+	private static final BackupChoice NONE = new BackupChoice(Action.KEEP, "", List.of());
+
 	/** Gives each reason against the user's options to {@code refusals}. */
 	static BackupChoice of(Plan.Goal goal, List<Facts> servers, Consumer<String> refusals) {
+		if (goal.preparesOnly()) {
+			return NONE;
+		}
 		Optional<Facts> member = servers.stream().filter((one) -> one.isMember() && one.has("backups")).findFirst();
-		if (goal.preparesOnly() || (servers.getFirst().isMember() && member.isEmpty())) {
-			if (!goal.preparesOnly() && (goal.backups() != null || goal.declinesBackups())) {
+		if (servers.getFirst().isMember() && member.isEmpty()) {
+			if (goal.backups() != null || goal.declinesBackups()) {
 				refusals.accept(
-						"No node answers, so nothing tells whether the cluster has backups: first repeat this command without "
-								+ (goal.declinesBackups() ? "--no-backups." : "--backups."));
+						"No node answers, so nothing tells whether the cluster has backups: first repeat this command without --backups and --no-backups.");
 			}
-			return new BackupChoice(Action.KEEP, "", List.of());
+			return NONE;
 		}
 		JsonNode state = CliJson.read(member.map((one) -> one.get("backups")).orElse("{}"));
 		List<String> hosts = state.path("hosts")
@@ -41,18 +45,22 @@ record BackupChoice(Action action, String location, List<Facts> servers) {
 			.map((one) -> CliJson.text(one, "dockerInstance"))
 			.toList();
 		boolean isUnused = member.filter((one) -> one.has("projects")).isEmpty();
-		if (!hosts.isEmpty()) {
-			List<Facts> setUp = servers.stream()
-				.filter((one) -> one.findOwnNode().filter((node) -> hosts.contains(node.name())).isPresent())
-				.toList();
-			checkFits(goal, setUp, refusals);
-			// a cluster of one server grows, or a setup has ended after its first server
-			boolean lacksSecond = hosts.size() == 1 && setUp.size() == 1 && servers.size() > 1
-					&& (isUnused || setUp.getFirst().nodes().size() == 1);
-			return lacksSecond
-					? new BackupChoice(Action.EXTEND, "", enough(Stream.concat(setUp.stream(), servers.stream())))
-					: new BackupChoice(Action.KEEP, "", setUp);
+		if (hosts.isEmpty()) {
+			return withoutSetup(goal, servers, state, isUnused);
 		}
+		List<Facts> setUp = servers.stream()
+			.filter((one) -> one.findOwnNode().filter((node) -> hosts.contains(node.name())).isPresent())
+			.toList();
+		checkFits(goal, setUp, refusals);
+		// a cluster of one server grows, or a setup has ended after its first server
+		boolean lacksSecond = hosts.size() == 1 && setUp.size() == 1 && servers.size() > 1
+				&& (isUnused || setUp.getFirst().nodes().size() == 1);
+		return lacksSecond
+				? new BackupChoice(Action.EXTEND, "", enough(Stream.concat(setUp.stream(), servers.stream())))
+				: new BackupChoice(Action.KEEP, "", setUp);
+	}
+
+	private static BackupChoice withoutSetup(Plan.Goal goal, List<Facts> servers, JsonNode state, boolean isUnused) {
 		// an older node has no state
 		boolean isDecided = state.has("state") ? !CliJson.text(state, "state").equals("undecided")
 				: !CliJson.text(state, "cluster").isEmpty();
@@ -63,7 +71,7 @@ record BackupChoice(Action action, String location, List<Facts> servers) {
 			return new BackupChoice(Action.SET_UP, Objects.requireNonNullElse(goal.backups(), DEFAULT_FOLDER),
 					enough(servers.stream()));
 		}
-		return new BackupChoice(isDecided ? Action.KEEP : Action.OFFER, "", List.of());
+		return isDecided ? NONE : new BackupChoice(Action.OFFER, "", List.of());
 	}
 
 	private static List<Facts> enough(Stream<Facts> servers) {

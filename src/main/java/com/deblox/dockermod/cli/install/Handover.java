@@ -99,6 +99,11 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 			say("Next, fix these errors, and check with '" + dockermod + " doctor'.");
 			return ExitStatus.PARTIAL;
 		}
+		sayWhatIsNext(dockermod, findings);
+		return ExitStatus.SUCCESS;
+	}
+
+	private void sayWhatIsNext(String dockermod, List<Finding> findings) {
 		say("The cluster " + this.plan.cluster() + " is ready. Next, run this in the folder of a compose file:");
 		say("  " + dockermod + " deploy");
 		if (!this.plan.goal().ingress() && !this.plan.newcomers().isEmpty()) {
@@ -114,7 +119,6 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 			say("Only one of the servers that made backups is left. To have two again, run:");
 			say("  " + dockermod + " backups setup");
 		}
-		return ExitStatus.SUCCESS;
 	}
 
 	/**

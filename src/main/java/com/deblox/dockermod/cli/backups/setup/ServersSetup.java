@@ -100,14 +100,17 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 	}
 
 	private String findLocation(Map<SetupServer, Map<String, String>> known) {
+		String kept = known.values().stream().allMatch(Map::isEmpty) ? this.file.read().get(NightlySettings.REPOSITORY)
+				: null;
+		if (kept != null) {
+			return kept;
+		}
 		List<String> locations = known.values()
 			.stream()
 			.flatMap((one) -> Stream.ofNullable(one.get(NightlySettings.REPOSITORY)))
 			.distinct()
 			.toList();
-		if (locations.isEmpty()) {
-			locations = Stream.ofNullable(this.file.read().get(NightlySettings.REPOSITORY)).toList();
-		}
+
 		if (locations.size() != 1) {
 			throw new CommandException(ExitStatus.USAGE,
 					(locations.isEmpty() ? "No server that this command reaches has a repository"

@@ -82,17 +82,20 @@ public record RestoreDeployer(DataHosts hosts, ProjectAdoption projects, BackupI
 					part.sources()));
 		boolean hasAllVolumes = checkAnonymousVolumes(plan, this.projects.containersOf(project), report);
 		if (outcome.error() != null) {
-			boolean mustBuild = deploy.model()
-				.services()
-				.entrySet()
-				.stream()
-				.anyMatch((service) -> service.getValue().has("build") && !images.containsKey(service.getKey()));
 			report.fail("The data is restored, but the project " + project.name() + " does not run. Fix this, and "
-					+ (!hasAllVolumes ? "repeat the restore with --replace"
-							: mustBuild ? "build its images with 'dockermod deploy' in its folder"
-									: "run 'dockermod projects apply " + project.name() + "'")
+					+ (hasAllVolumes ? adviseStart(project, deploy, images) : "repeat the restore with --replace")
 					+ ": " + outcome.error());
 		}
+	}
+
+	private static String adviseStart(SavedProject project, ProjectStarts.Preview deploy, Map<String, String> images) {
+		boolean mustBuild = deploy.model()
+			.services()
+			.entrySet()
+			.stream()
+			.anyMatch((service) -> service.getValue().has("build") && !images.containsKey(service.getKey()));
+		return mustBuild ? "build its images with 'dockermod deploy' in its folder"
+				: "run 'dockermod projects apply " + project.name() + "'";
 	}
 
 	/** Names the command, because the --skip of 'cluster restore' takes projects. */
