@@ -1,13 +1,14 @@
 # The image of a node: see docs/image.md. It installs target/dockermod.jar and target/runtime. In a fresh clone, or from a git URL,
 # script/build-for-image first builds them. This file also creates Java's AOT caches. The base needs glibc, sh, coreutils, flock and
-# perl, which every Debian or Ubuntu has. A build from the sources also needs a JDK 25 and Node.js in the base, or its packages
-# openjdk-25-jdk-headless and npm.
+# perl, which every Debian or Ubuntu has. A build from the sources also needs Node.js 26 in the base, and a JDK 25 or the
+# package openjdk-25-jdk-headless.
 #
-# Build arguments: BASE is the base image. VERSION and REVISION are labels of the image. With a git URL,
+# Build arguments: BASE is the base image of both stages. Without it, the build runs in Node.js's image of Debian 13, and the result
+# is based on plain Debian 13. VERSION and REVISION are labels of the image. With a git URL,
 # BUILDKIT_CONTEXT_KEEP_GIT_DIR=1 keeps the history, so that the version names its commit instead of "unknown".
-ARG BASE=debian:13-slim
+ARG BASE
 
-FROM ${BASE} AS built
+FROM ${BASE:-node:26-trixie-slim} AS built
 COPY . /dockermod
 WORKDIR /dockermod
 RUN script/build-for-image
@@ -19,7 +20,7 @@ RUN target/runtime/bin/java -Djarmode=tools -jar target/dockermod.jar extract --
     cp -R config/application.yaml hazelcast.yaml templates /image/etc/dockermod && \
     script/compose-for-image /image && chmod -R go=rX /image
 
-FROM ${BASE}
+FROM ${BASE:-debian:13-slim}
 ARG VERSION=unknown
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="DockerMod" \

@@ -28,7 +28,8 @@ jobs:
         - /var/tmp
         - /var/cache
     steps:
-      - run: apt-get update && apt-get install --yes ca-certificates curl git procps skopeo unzip
+      # Node.js needs libatomic1
+      - run: apt-get update && apt-get install --yes ca-certificates curl git libatomic1 procps skopeo unzip
       # the upgrade tests build earlier commits
       - uses: actions/checkout@v5
         with:
@@ -40,7 +41,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # Traefik and several versions of compose come from conda-forge
       - uses: mamba-org/setup-micromamba@v2
         with:

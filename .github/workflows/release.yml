@@ -20,7 +20,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # the tests of a release need Debian and root, and have run before the tag was pushed
       - run: script/release --skip-tests
       - uses: actions/upload-artifact@v5

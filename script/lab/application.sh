@@ -30,7 +30,6 @@ build_if_changed() {
     return 0
   fi
   need_jdk
-  need_node
   # The compiler leaves a processor for the web UI. Maven's own call waits for this one, and reports the errors.
   "$CLONE/script/build-page" --prepare >/dev/null 2>&1 9>&- &
   compiled=$(sum_of_sources classes)
@@ -42,8 +41,13 @@ build_if_changed() {
   echo "$sources $(digest_of "$JAR")" >"$built"
 }
 
+# A jar that was built without Node.js has no web UI, so it is outdated once Node.js is installed.
 digest_of_sources() {
-  (cd "$CLONE" && find src/main pom.xml hazelcast.yaml script/build-page -path src/main/web/node_modules -prune -o -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum | cut -c1-64)
+  (
+    cd "$CLONE" || exit
+    script/nodejs 2>/dev/null || echo 'no web UI'
+    find src/main pom.xml hazelcast.yaml script/build-page -path src/main/web/node_modules -prune -o -type f -print0 | sort -z | xargs -0 sha256sum
+  ) | sha256sum | cut -c1-64
 }
 
 # The functions for current classes take the folder in target, classes or test-classes. They compare contents, so they also notice the work

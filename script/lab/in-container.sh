@@ -13,7 +13,6 @@ install_tools() {
   has socat || install_packages ca-certificates nano procps socat
   need_engine_packages
   need_jdk
-  need_node
   # A build has no privileges, so the first "up" tries the engine, and reports a failed download.
   for release in "${DOCKER_RELEASES[@]}"; do
     ! get_docker "$release" || break

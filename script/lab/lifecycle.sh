@@ -29,7 +29,6 @@ cluster_up() {
   fi
   # Before any host starts, so that a machine without a JDK fails at once.
   [[ $upto == engine ]] || need_jdk
-  [[ $upto == engine ]] || need_node
   trap 'interrupted' INT TERM
   # The build needs the processors, while the downloads and the engines mostly wait.
   if [[ $upto == node ]]; then

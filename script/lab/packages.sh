@@ -28,9 +28,13 @@ need_jdk() {
   "$CLONE/script/jdk" >/dev/null || exit 1
 }
 
-# For the web UI. Without it, the build says how to leave out the page.
+# No Debian has a package that is new enough, so script/nodejs says what to install.
 need_node() {
-  { has node && has npm; } || ! can_install || install_packages nodejs npm
+  "$CLONE/script/nodejs" || exit 1
+}
+
+has_node() {
+  "$CLONE/script/nodejs" 2>/dev/null
 }
 
 need_registry_package() {
@@ -82,11 +86,10 @@ need_postgres() {
 # Docker clients that the tests run unmodified.
 need_clients() {
   local missing=()
+  need_node
   /usr/bin/python3 -c 'import docker' 2>/dev/null || missing+=(python3-docker)
   /usr/bin/python3 -c 'import websocket' 2>/dev/null || missing+=(python3-websocket)
   has docker-compose || missing+=(docker-compose)
-  has node || missing+=(nodejs)
-  has npm || missing+=(npm)
   # for docker's ssh:// addresses; its service does not start
   has sshd || missing+=(openssh-server)
   install_packages "${missing[@]}"
@@ -143,6 +146,7 @@ need_from_conda() (
 
 # The browser that uses the web UI, and what drives it.
 need_browser() {
+  need_node
   has chromium-headless-shell || install_packages chromium-headless-shell fonts-dejavu-core
   need_npm page
 }

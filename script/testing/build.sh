@@ -12,7 +12,6 @@ lint() {
 begin_linters() {
   need_linux 'The linters'
   has shellcheck || ! can_install || install_packages shellcheck
-  need_node
   begin 'Error Prone and null checks' at_low_priority check_java
   begin 'format, Checkstyle, shellcheck, and the web UI' at_low_priority check_others
 }
@@ -52,7 +51,7 @@ check_scripts() {
 }
 
 check_page() {
-  { has node && has npm; } || { skip 'the web UI' 'Node.js and npm' && return; }
+  "$CLONE/script/nodejs" || { skip 'the web UI' Node.js && return; }
   quietly page script/build-page --check
 }
 
@@ -63,7 +62,6 @@ skip() {
 
 # The labs run this jar, and build no other one while the tests read it.
 build_package() {
-  need_node
   quietly package maven "${ONLY_CHANGES[@]}" -DskipTests "$@" package
   export DOCKERMOD_LAB_BUILT=1
 }

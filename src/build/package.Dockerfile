@@ -11,9 +11,7 @@ COPY --from=linker /runtime /
 
 FROM --platform=$BUILDPLATFORM ${JDK} AS jdk
 
-FROM --platform=$BUILDPLATFORM debian:13-slim AS tools
-RUN command -v npm || \
-    { apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends ca-certificates nodejs npm; }
+FROM --platform=$BUILDPLATFORM node:26-trixie-slim AS tools
 ENV JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8
 COPY --from=jdk $JAVA_HOME $JAVA_HOME
 

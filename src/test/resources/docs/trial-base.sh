@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Prints the directory of a stand-in for debian:13-slim. The hosts of a lab cannot download packages, so the first step of the lab's
-# Dockerfile has already run in it.
+# Prints the directory of a stand-in for node:26-trixie-slim. The hosts of a lab cannot download packages, so the first step of the lab's
+# Dockerfile has already run in it. It has no Node.js, because the trial takes a jar that is already built.
 set -euo pipefail
 
 for file in basics settings packages; do

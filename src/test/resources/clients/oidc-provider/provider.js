@@ -24,10 +24,6 @@ async function agree(provider, request, response) {
 }
 
 async function main() {
-  if (!URL.parse) {
-    console.log('too old');
-    return;
-  }
   const { Provider } = await import(pathToFileURL(require.resolve('oidc-provider')));
   const server = createServer();
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));

@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,9 +51,7 @@ class BuildToolsTests {
 
 	@BeforeEach
 	void createMachine() throws IOException {
-		Path script = Files.createDirectory(this.clone.resolve("script")).resolve("jdk");
-		Files.writeString(script, "#!/bin/sh\n[ -e " + JDK + " ] || { echo 'Install a JDK.' >&2; exit 1; }\n");
-		Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+		writeProgram("script/jdk", "[ -e " + JDK + " ] || { echo 'Install a JDK.' >&2; exit 1; }");
 		write("mirror", JDK);
 		write("lists", "");
 		write("calls", "");
@@ -89,12 +90,31 @@ class BuildToolsTests {
 		assertThat(calls()).isEmpty();
 	}
 
-	@Test
-	void needNodeInstallsOnlyAsRoot() throws Exception {
-		assertThat(run("need_node", USER).status()).isZero();
+	@ParameterizedTest
+	@ValueSource(strings = { "v26.0.0", "v100.1.0" })
+	void needNodeWhenItIsNewEnoughSaysNothing(String version) throws Exception {
+		installNode(version, "npm");
+		assertThat(run("PATH=$CLONE/bin; need_node; has_node", USER)).isEqualTo(new Ended(0, ""));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "v25.9.0, npm, Node.js v25.9.0", "v8.17.0, npm, Node.js v8.17.0", "'', npm, no Node.js",
+			"v26.0.0, yarn, no npm" })
+	void needNodeWhenItIsOldOrMissingSaysWhatToInstall(String version, String manager, String found) throws Exception {
+		installNode(version, manager);
+		Ended run = run("PATH=$CLONE/bin; has_node || need_node", ROOT);
+		assertThat(run.status()).isOne();
+		assertThat(run.said()).hasLineCount(1).contains("needs Node.js 26", "has " + found + ":", "https://nodejs.org");
 		assertThat(calls()).isEmpty();
-		assertThat(run("need_node", ROOT).status()).isZero();
-		assertThat(calls()).containsExactly("install nodejs npm");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2.1.0-SNAPSHOT, 0, This build has no web UI", "2.1.0, 1, -Dpage.skip" })
+	void buildPageWhenNodeIsOldLeavesItOutOnlyOfASnapshot(String version, int status, String said) throws Exception {
+		installNode("v20.19.2", "npm");
+		Ended run = run("PATH=$CLONE/bin:$PATH \"$OLDPWD/script/build-page\" \"$CLONE/out\" " + version, USER);
+		assertThat(run.status()).isEqualTo(status);
+		assertThat(run.said()).contains("needs Node.js 26", said);
 	}
 
 	@Test
@@ -128,6 +148,22 @@ class BuildToolsTests {
 	private Ended run(String function, int user) throws IOException, InterruptedException {
 		return Ended.of(List.of("bash", "-c", MACHINE + function),
 				Map.of("CLONE", this.clone.toString(), "EUID", Integer.toString(user)));
+	}
+
+	/** An empty version installs no Node.js. */
+	private void installNode(String version, String packageManager) throws IOException {
+		writeProgram("script/nodejs", Files.readString(Path.of("script/nodejs")));
+		writeProgram("bin/" + packageManager, "");
+		if (!version.isEmpty()) {
+			writeProgram("bin/node", "echo " + version);
+		}
+	}
+
+	private void writeProgram(String file, String commands) throws IOException {
+		Path program = this.clone.resolve(file);
+		Files.createDirectories(program.getParent());
+		Files.writeString(program, "#!/bin/sh\n" + commands + "\n");
+		Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
 	}
 
 	private void write(String file, String text) throws IOException {

@@ -9,8 +9,8 @@ import com.deblox.dockermod.lab.LabTests;
 
 /**
  * Everything that a host without internet access needs to build the image from a git URL:
- * a git server with the commits of this clone, and Debian's image with the tools and
- * libraries that are on this machine.
+ * a git server with the commits of this clone, and a stand-in for the images of Debian
+ * and Node.js, with the tools and libraries that are on this machine.
  */
 final class ImageSources implements AutoCloseable {
 
@@ -20,10 +20,11 @@ final class ImageSources implements AutoCloseable {
 			printf 'FROM dockermod-base\\nCOPY . /\\nENV npm_config_prefer_offline=true\\n' >"$1/debian/Dockerfile"
 			jdk=$(script/jdk)
 			npm=$(readlink -f "$(command -v npm)")
+			atomic=$(ldd "$(command -v node)" | awk '/libatomic/ { print $3 }' | xargs -r readlink -f)
 			{
 				tar -c -C "$1/debian" Dockerfile -C / $(ls -d ~/.m2 ~/.npm/_cacache "$jdk" "$(readlink -f "$jdk/lib/security/cacerts")" \
-					"$(command -v node)" "$(command -v npm)" "${npm%/bin/*}" /usr/share/nodejs 2>/dev/null)
-			} 2>/dev/null | docker build -q -t debian:13-slim -
+					"$(command -v node)" "$(command -v npm)" "${npm%/bin/*}" ${atomic:+"${atomic%/*}"/libatomic.so.1*} 2>/dev/null)
+			} 2>/dev/null | docker build -q -t debian:13-slim -t node:26-trixie-slim -
 			""";
 
 	private static final String GIT_SERVER = """

@@ -28,7 +28,7 @@ record NodeImage(Lab lab, Path folder) {
 
 	private static final String TRIED = "dockermod";
 
-	private static final String BASE = "debian:13-slim";
+	private static final List<String> BASES = List.of("node:26-trixie-slim", "debian:13-slim");
 
 	/**
 	 * Builds the image on the first host from the build output of this clone, and copies
@@ -38,7 +38,7 @@ record NodeImage(Lab lab, Path folder) {
 		// the hosts cannot download it
 		sh("cp " + Docker.CONFIG + "/cli-plugins/docker-compose target");
 		this.lab.run("base-image", "node1");
-		sh(docker("node1") + " tag dockermod-base " + BASE);
+		BASES.forEach((base) -> sh(docker("node1") + " tag dockermod-base " + base));
 		follow(0, "node1", Path.of(""));
 		for (String other : Lab.NODES.subList(1, Lab.NODES.size())) {
 			sh(docker("node1") + " save " + TAG + " | " + docker(other) + " load -q");
@@ -156,8 +156,8 @@ record NodeImage(Lab lab, Path folder) {
 		sh("rm -f target/docker-compose");
 		for (String name : Lab.NODES) {
 			sh(docker(name) + " ps -aq | xargs -r " + docker(name) + " rm -f -v; " + docker(name)
-					+ " volume prune -af; " + docker(name) + " rmi -f " + TAG + " dockermod-base " + BASE + "; "
-					+ docker(name) + " image prune -f");
+					+ " volume prune -af; " + docker(name) + " rmi -f " + TAG + " dockermod-base "
+					+ String.join(" ", BASES) + "; " + docker(name) + " image prune -f");
 		}
 	}
 

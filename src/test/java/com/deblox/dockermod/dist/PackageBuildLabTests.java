@@ -48,7 +48,7 @@ class PackageBuildLabTests extends LabTests {
 
 	@AfterEach
 	void removeImages() {
-		MoveLab.onDaemon("node1", "rmi -f eclipse-temurin:25-jdk debian:13-slim dockermod-base");
+		MoveLab.onDaemon("node1", "rmi -f eclipse-temurin:25-jdk node:26-trixie-slim debian:13-slim dockermod-base");
 		MoveLab.onDaemon("node1", "builder prune -af");
 	}
 

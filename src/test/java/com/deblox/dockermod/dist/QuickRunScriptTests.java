@@ -52,7 +52,7 @@ class QuickRunScriptTests {
 	void compileAllKeepsTheClassesOfTheLab() throws Exception {
 		run("""
 				JAR=target/dockermod.jar
-				need_jdk() { :; }; need_node() { :; }; digest_of() { :; }; digest_of_sources() { :; }
+				need_jdk() { :; }; digest_of() { :; }; digest_of_sources() { :; }
 				mkdir target
 				build_if_changed
 				run compile_all

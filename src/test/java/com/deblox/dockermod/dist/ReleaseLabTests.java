@@ -51,14 +51,14 @@ class ReleaseLabTests {
 	@AfterEach
 	void removeImages() throws Exception {
 		run("docker images --quiet 'dockermod*' | sort -u | xargs --no-run-if-empty docker rmi --force; "
-				+ "docker rmi --force debian:13-slim; docker image prune --force");
+				+ "docker rmi --force node:26-trixie-slim debian:13-slim; docker image prune --force");
 	}
 
 	@Test
 	void releaseWhenMadeInTwoClonesHasSameBytes() throws Exception {
 		Assumptions.assumeTrue(run("git status --porcelain").isEmpty(), "this build has changes without a commit");
 		this.lab.run("base-image", "node1");
-		run("docker tag dockermod-base debian:13-slim");
+		run("docker tag dockermod-base node:26-trixie-slim; docker tag dockermod-base debian:13-slim");
 		String made = run(RELEASE);
 		String sums = run("cd target; sha256sum dockermod.jar dockermod.cdx.json dockermod_*.deb | cut -d ' ' -f 1");
 		assertThat(sums.lines()).hasSize(3).allMatch(made::contains);

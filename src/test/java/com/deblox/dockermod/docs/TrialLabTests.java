@@ -23,7 +23,7 @@ class TrialLabTests extends LabTests {
 	private static final String PREPARE = """
 			base=$(src/test/resources/docs/trial-base.sh)
 			tar -C "$base" --exclude=jmods -c . | docker -H "$2" import --change "ENV DOCKERMOD_LAB_BUILT=1 DOCKERMOD_LAB_SHORT_LIVED=1" \
-				--change "ENV DOCKERMOD_LAB_NO_CACHE=${DOCKERMOD_LAB_NO_CACHE-}" - debian:13-slim
+				--change "ENV DOCKERMOD_LAB_NO_CACHE=${DOCKERMOD_LAB_NO_CACHE-}" - node:26-trixie-slim
 			mkdir "$1/my clone" "$1/.docker"
 			cp -r --parents .dockerignore script src/main/dist templates target/dockermod.jar "$1/my clone"
 			cp -P "$3/cli-plugins" "$1/.docker"
@@ -46,7 +46,7 @@ class TrialLabTests extends LabTests {
 
 	@AfterEach
 	void cleanUp() {
-		asUser("script/cluster down; docker rmi -f dockermod-lab debian:13-slim; docker builder prune -af");
+		asUser("script/cluster down; docker rmi -f dockermod-lab node:26-trixie-slim; docker builder prune -af");
 	}
 
 	@Test

@@ -61,7 +61,7 @@ final class WebUiFrame {
 			return "This node serves no web UI, since its setting dockermod.page.enabled is false: use another node";
 		}
 		return this.template.isEmpty()
-				? "This node was built without the web UI: build it with Node.js, and without -Dpage.skip" : null;
+				? "This node was built without the web UI: build it with Node.js 26, and without -Dpage.skip" : null;
 	}
 
 	/**

@@ -9,9 +9,9 @@
  * not count against a browser's six connections to a host.
  * <p>
  * It uses Svelte, and Vue was the second choice. React needs more code in the browser,
- * Solid 2 a newer Node.js, and Lit's shadow roots separate labels from their fields. With
- * htmx, the list, logs and terminals would still be scripts, and each event would cost
- * the node a rendering. Component libraries are weak at dense tables.
+ * and Lit's shadow roots separate labels from their fields. With htmx, the list, logs and
+ * terminals would still be scripts, and each event would cost the node a rendering.
+ * Component libraries are weak at dense tables.
  */
 @ApplicationModule(id = "webui",
 		allowedDependencies = { "oidc", "membership", "security", "web", "engine", "settings" })

@@ -66,13 +66,13 @@ class NpmProviderTests {
 			.putAll(Map.of("NODE_PATH", MODULES.toAbsolutePath().toString(), "SECRET", TestProvider.SECRET));
 		process = node.start();
 		await().atMost(Duration.ofMinutes(2))
-			.untilAsserted(() -> assertThat(Files.readString(output)).containsPattern("(?m)^(http:\\S+|too old)\n"));
+			.untilAsserted(() -> assertThat(Files.readString(output)).containsPattern("(?m)^http:\\S+\n"));
 		issuer = Files.readAllLines(output).stream().filter((line) -> line.startsWith("http:")).findFirst().orElse("");
 	}
 
 	@BeforeEach
 	void needProvider() {
-		assumeFalse(issuer.isEmpty(), "oidc-provider needs Node.js 20.18 or later, and script/test to install it");
+		assumeFalse(issuer.isEmpty(), "oidc-provider needs Node.js 26 or later, and script/test to install it");
 	}
 
 	@AfterAll
