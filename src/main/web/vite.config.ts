@@ -1,5 +1,9 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { relative } from 'node:path';
 import { defineConfig } from 'vitest/config';
+
+/** A chunk also gets what its modules import, so this leaves out those that need the editor, the charts or the view of the logs. */
+const isLight = (id: string) => /^src\/(?!compose\/|logs\/|projects\/|.*Chart)/.test(relative(import.meta.dirname, id));
 
 // DOCKERMOD_NODE (http://10.77.0.11:8080) lets `npx vite` serve the page from its sources, with the data of a running node.
 export default defineConfig({
@@ -9,12 +13,24 @@ export default defineConfig({
     outDir: process.env.PAGE_OUTPUT ?? 'dist',
     emptyOutDir: true,
     target: 'es2022',
+    // The first browsers with light-dark(). For older ones, the minifier would rewrite each colour.
+    cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // the policy of the page allows no data: URLs for scripts
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // each tiny script costs a request, and compresses badly
-    rollupOptions: {
-      output: { experimentalMinChunkSize: 10_000, manualChunks: (id) => (id.includes('/@lucide/') ? 'icons' : undefined) },
+    rolldownOptions: {
+      // it would warn in each build that the compiler of Svelte takes most of the time
+      checks: { bundlerTimings: false },
+      output: {
+        // each tiny script costs a request, and compresses badly
+        codeSplitting: {
+          groups: [
+            { name: 'icons', test: '/@lucide/' },
+            { name: 'start', tags: ['$initial'] },
+            { name: 'shared', test: isLight, minShareCount: 2 },
+          ],
+        },
+      },
     },
   },
   worker: { format: 'es' },

@@ -81,7 +81,7 @@
 
 <FormDialog title="Restore a backup" action={restored ? '' : 'Restore'} disabled={!chosen} onsubmit={restore} {onclose}>
   {#if restored}
-    {@const { dockerInstance, volumes, folders, warnings = [], complete, started, loaded = [], former } = restored}
+    {const { dockerInstance, volumes, folders, warnings = [], complete, started, loaded = [], former } = $derived(restored)}
     <div role="status">
       {#if mode !== 'data' && !started}
         <Warning tone="bad" text="{name} has not started on {dockerInstance}. Only what is listed here is restored." />
@@ -102,7 +102,7 @@
     </Field>
     {#if refusal}<Warning tone="bad" text={refusal} />{/if}
     {#if chosen}
-      {@const { manifest, file } = chosen}
+      {const { manifest, file } = $derived(chosen)}
       {@render contents(manifest.volumes?.map(({ Name }) => Name) ?? [], manifest.folders)}
       {#if dumps.length > 0}<p><span class="soft">Dumps of:</span> {dumps.join(', ')}</p>{/if}
       {#if manifest.complete === false}<Warning text="This backup is incomplete." open>{#each manifest.errors ?? [] as line, i (i)}<p>{line}</p>{/each}</Warning>{/if}

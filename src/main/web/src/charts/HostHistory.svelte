@@ -52,7 +52,7 @@
 <div class="bar">
   <h2>Last hour</h2>
   {#if host}
-    {@const text = chosen === undefined ? 'now' : timeOfDay(chosen * 1000)}
+    {const text = $derived(chosen === undefined ? 'now' : timeOfDay(chosen * 1000))}
     <label class="bar push">
       <span class="soft">Time</span>
       <input type="range" min={begin} max={times.at(-1)} step={part?.step} value={chosen ?? times.at(-1)} aria-valuetext={text} oninput={({ currentTarget }) => onchoose(currentTarget.valueAsNumber)} />

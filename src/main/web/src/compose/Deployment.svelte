@@ -91,7 +91,7 @@
   <div class="foot">
     {#if refusal}<Warning tone="bad" text={refusal} />{/if}
     <div class="bar">
-      {#if summary}<button class="plain" class:bad={error} onclick={() => (mistake ? editor?.show() : plan?.scrollIntoView())}><span class="cut">{summary}</span></button>{/if}
+      {#if summary}<button class={['plain', { bad: error }]} onclick={() => (mistake ? editor?.show() : plan?.scrollIntoView())}><span class="cut">{summary}</span></button>{/if}
       <button class="main push" form="project" disabled={!isValid || !project.isAccepted}><Rocket /> Deploy</button>
     </div>
   </div>

@@ -101,7 +101,7 @@
 <div class="editor">
   <div class="bar" role="group" aria-label="Files">
     {#each names as each (each)}
-      <button class="mono" class:bad={each === mistake?.file} aria-pressed={each === name} onclick={() => (chosen = each)}><span class="cut">{each}</span></button>
+      <button class={['mono', { bad: each === mistake?.file }]} aria-pressed={each === name} onclick={() => (chosen = each)}><span class="cut">{each}</span></button>
     {/each}
     <IconButton icon={FilePlus} label="Add a file" onclick={() => (newName = names.includes('.env') ? '' : '.env')} />
     <span class="push">
@@ -126,7 +126,7 @@
       <div><button onclick={() => (revealed[name] = true)}><Eye /> Show and edit the values</button></div>
     </div>
   {:else}
-    <div class="text" style:--lines={text.split('\n').length} ondropcapture={drop}>
+    <div class="text" role="presentation" style:--lines={text.split('\n').length} ondropcapture={drop}>
       <CodeEditor bind:this={code} {name} {text} {hint} mistake={mistake?.file === name ? mistake : undefined} onchange={change} />
     </div>
   {/if}

@@ -101,12 +101,12 @@
     </Empty>
   {/if}
 {:else}
-  {@const isReader = node.me?.role === 'reader'}
+  {const isReader = $derived(node.me?.role === 'reader')}
   <header>
     <PageHeading title={container.name} back={{ href: '/ui/', label: 'Containers' }}>
       {#snippet detail()}{#if isBusy}working …{:else}<State {container} />{/if}{/snippet}
       {#each BUTTONS as name (name)}
-        {@const Icon = ICONS[name]}
+        {const Icon = $derived(ICONS[name])}
         {#if actions.isPossible(name, container)}
           <button disabled={isBusy} onclick={() => actions.begin(name, [container])}><Icon /><span class="wordy">{ACTIONS[name].verb}</span></button>
         {/if}

@@ -23,7 +23,7 @@
   {/snippet}
   <Warning text="{problem.summary}{problem.reason ? `: ${problem.reason}` : ''}." children={problem.output ? output : undefined} />
 {:else if inspected && !isAlive && (needsReason(inspected) || problem?.kind === 'start-failed')}
-  {@const reason = problem?.kind === 'start-failed' ? (problem.reason ?? '') : reasonOf(inspected)}
+  {const reason = $derived(problem?.kind === 'start-failed' ? (problem.reason ?? '') : reasonOf(inspected))}
   {#snippet whole()}<pre>{reason}</pre>{/snippet}
   <Warning
     tone={container.exitCode === 0 && !inspected.State.Error ? 'info' : 'warn'}

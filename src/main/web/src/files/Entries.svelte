@@ -29,7 +29,7 @@
   </thead>
   <tbody>
     {#each sorted.slice(0, shown) as entry (entry.name)}
-      {@const Icon = entry.type === 'folder' ? Folder : entry.type === 'link' ? FileSymlink : File}
+      {const Icon = $derived(entry.type === 'folder' ? Folder : entry.type === 'link' ? FileSymlink : File)}
       <tr>
         <td class="long">
           <span class="soft icon"><Icon /></span>

@@ -130,7 +130,7 @@
 
 <div class="sheet">
   {#if 'volume' in source}
-    {@const host = source.node}
+    {const host = $derived(source.node)}
     <PageHeading title={name} back={{ href: '/ui/volumes', label: 'Volumes' }}>{#snippet detail()}on {host}{/snippet}</PageHeading>
   {/if}
   <div class="bar">
@@ -157,7 +157,7 @@
   {:else if !opened}
     <p class="soft" role="status">Loading …</p>
   {:else if opened.entries}
-    {@const folder = opened.path}
+    {const folder = $derived(opened.path)}
     {#if !opened.complete}
       <Warning text="Entries may be missing.">This folder has more than 5,000, very long names, or more data than Docker reads in three seconds. To open a missing one, type its path.</Warning>
     {/if}
@@ -177,7 +177,7 @@
 </div>
 
 {#if question}
-  {@const files = question}
+  {const files = $derived(question)}
   <Dialog title="Replace files?" onclose={() => (question = undefined)}>
     <p>{path} {opened?.complete ? 'already has' : 'may already have'} {files.filter(mayExist).map((file) => file.name).join(', ')}. You cannot get the old content back.</p>
     {#snippet buttons()}<button class="danger" onclick={() => send(files, true)}>Replace</button>{/snippet}

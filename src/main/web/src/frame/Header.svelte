@@ -79,8 +79,8 @@
   {#if node.me}
     <div class="right">
       {#if isLive && nodes.down[0]}
-        {@const { dockerInstance: name, state } = nodes.down[0]}
-        {@const isOne = nodes.down.length === 1}
+        {const { dockerInstance: name, state } = $derived(nodes.down[0])}
+        {const isOne = $derived(nodes.down.length === 1)}
         <a class="down" href={role === 'reader' ? '/ui/' : `/ui/nodes${isOne ? `/${name}` : ''}`}>
           <Badge {...describeNode({ state })} text={isOne ? `${name} ${state === 'lost' ? 'lost' : 'down'}` : `${nodes.down.length} hosts down`} />
         </a>

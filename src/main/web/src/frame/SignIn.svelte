@@ -63,7 +63,7 @@
     </details>
   </form>
   {#snippet buttons()}
-    <button class:main={!provider} form="sign-in" disabled={isBusy}>{provider ? 'Sign in with the token' : 'Sign in'}</button>
+    <button class={{ main: !provider }} form="sign-in" disabled={isBusy}>{provider ? 'Sign in with the token' : 'Sign in'}</button>
   {/snippet}
 </Dialog>
 

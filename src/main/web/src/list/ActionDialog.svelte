@@ -45,8 +45,8 @@
 </script>
 
 {#if question}
-  {@const { name, containers } = question}
-  {@const label = `${ACTIONS[name].verb} ${count(containers.length, 'container')}`}
+  {const { name, containers } = $derived(question)}
+  {const label = $derived(`${ACTIONS[name].verb} ${count(containers.length, 'container')}`)}
   <Dialog title="{label}?" onclose={close}>
     {#if question.note}<Warning text={question.note} />{/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -90,7 +90,7 @@
 {#if work}
   <section class="work" aria-label="Progress">
     {#if work.isOver}
-      {@const skipped = work.failures.filter(({ isSkipped }) => isSkipped).length}
+      {const skipped = $derived(work.failures.filter(({ isSkipped }) => isSkipped).length)}
       <p><strong>{ACTIONS[work.name].verb}: {work.failures.length - skipped} of {work.total} failed{skipped > 0 ? `, ${skipped} skipped` : ''}</strong></p>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ul tabindex="0">

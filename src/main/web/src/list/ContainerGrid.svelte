@@ -188,10 +188,7 @@
 <div
   bind:this={grid}
   bind:clientWidth={width}
-  class="container-list panel"
-  class:medium={width < 1120}
-  class:watching={!node.may('change')}
-  class:narrow={isNarrow}
+  class={['container-list panel', { medium: width < 1120, watching: !node.may('change'), narrow: isNarrow }]}
   role="grid"
   tabindex="0"
   aria-label="Containers. Press ? for the keys."
@@ -211,7 +208,7 @@
       />
     </div>
     {#each columns as { key, title } (title)}
-      {@const isOff = (key === 'cpu' || key === 'memory') && !canMeasureAll}
+      {const isOff = $derived((key === 'cpu' || key === 'memory') && !canMeasureAll)}
       <div role="columnheader" class={title.toLowerCase()} aria-sort={sort.key !== key ? undefined : isDescending(sort) ? 'descending' : 'ascending'}>
         {#if key}
           <button class="plain" disabled={isOff} title={isOff ? `To sort by this, narrow the list to ${MOST_MEASURED} containers` : undefined} onclick={() => onsort(key)}>
@@ -232,9 +229,7 @@
         id="row-{item.key}"
         aria-rowindex={index + 2}
         aria-selected={item.kind === 'container' ? selection.has(item.key) : undefined}
-        class="row {item.kind}"
-        class:active={item.key === active}
-        class:away={item.kind === 'container' && !nodes.isUp(item.container.dockerInstance)}
+        class={['row', item.kind, { active: item.key === active, away: item.kind === 'container' && !nodes.isUp(item.container.dockerInstance) }]}
         onclick={() => ((active = item.key), (left = ''))}
       >
         {#if item.kind === 'container'}

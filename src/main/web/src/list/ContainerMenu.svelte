@@ -27,8 +27,8 @@
 <Menu label="More for {container.name}" {tabindex}>
   {#snippet button()}<Ellipsis />{/snippet}
   {#each possible as name (name)}
-    {@const Icon = ICONS[name]}
-    <button class:bad={name === 'delete'} onclick={() => actions.begin(name, [container])}>
+    {const Icon = $derived(ICONS[name])}
+    <button class={{ bad: name === 'delete' }} onclick={() => actions.begin(name, [container])}>
       <Icon />{ACTIONS[name].verb}{ACTIONS[name].asks === 'always' ? ' …' : ''}
     </button>
   {/each}

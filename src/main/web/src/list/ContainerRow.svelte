@@ -70,7 +70,7 @@
 <div role="gridcell" class="image cut" title={container.image}>{container.image}</div>
 <div role="gridcell" class="ports">{#if isRunning}<RowPorts {container} />{/if}</div>
 {#if hasOwner}<div role="gridcell" class="owner cut" title={container.owner}>{container.owner}</div>{/if}
-<div role="gridcell" class="cpu" class:high={(load?.cpu ?? 0) > 90}>{load ? percent(load.cpu) : ''}</div>
+<div role="gridcell" class={['cpu', { high: (load?.cpu ?? 0) > 90 }]}>{load ? percent(load.cpu) : ''}</div>
 <div role="gridcell" class="memory">{load ? bytes(load.memory) : ''}</div>
 <div role="gridcell" class="age" title={exact(container.created * 1000)}>{age(container.created * 1000, clock.now)}</div>
 <div role="gridcell" class="buttons">

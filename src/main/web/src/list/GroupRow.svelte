@@ -63,7 +63,7 @@
           <a href={logs}><ScrollText />Logs</a>
           {#if node.may('create') && composeFileOf(members[0]!)}<a href={composeFileOf(members[0]!)}><Pencil />Edit the compose file</a>{/if}
           {#each ['start', 'restart', 'stop'] as const as action (action)}
-            {@const Icon = ICONS[action]}
+            {const Icon = $derived(ICONS[action])}
             {#if known.some(ACTIONS[action].fits)}<button onclick={() => actions.beginForProject(action, members)}><Icon />{ACTIONS[action].verb} all</button>{/if}
           {/each}
           {#if node.may('administer') && known.length > 0}

@@ -36,12 +36,12 @@
 </script>
 
 {#if nodes.all.length > 0}
-  <ul aria-label="Nodes" class:open={isOpen}>
+  <ul aria-label="Nodes" class={{ open: isOpen }}>
     {#each shown as node (node.dockerInstance)}
-      {@const state = describeNode(node)}
-      {@const load = node.state === 'up' ? stats.nodes[node.dockerInstance] : undefined}
-      {@const isChosen = query.split(/\s+/).includes(`node:${node.dockerInstance}`)}
-      <li class="panel" class:chosen={isChosen} class:down={state.tone === 'bad'}>
+      {const state = $derived(describeNode(node))}
+      {const load = $derived(node.state === 'up' ? stats.nodes[node.dockerInstance] : undefined)}
+      {const isChosen = $derived(query.split(/\s+/).includes(`node:${node.dockerInstance}`))}
+      <li class={['panel', { chosen: isChosen, down: state.tone === 'bad' }]}>
         <div class="title">
           <Mark shape={state.shape} tone={state.tone} />
           {#if asked.me?.role === 'reader'}<strong class="cut">{node.dockerInstance}</strong>{:else}<a class="cut" href="/ui/nodes/{node.dockerInstance}">{node.dockerInstance}</a>{/if}

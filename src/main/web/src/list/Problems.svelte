@@ -46,8 +46,8 @@
   <div>
     <ul aria-label="Problems">
       {#each shown as problem (`${problem.dockerInstance} ${problem.containerId} ${problem.kind} ${problem.containerId ? '' : problem.summary}`)}
-        {@const detail = detailOf(problem)}
-        <li class:cut={!isOpen} title="Since {exact(problem.since)}{detail && `: ${detail}`}">
+        {const detail = $derived(detailOf(problem))}
+        <li class={{ cut: !isOpen }} title="Since {exact(problem.since)}{detail && `: ${detail}`}">
           <TriangleAlert class="warn" />
           <a href={linkTo(problem)}>{problem.summary}</a><span class="soft">{detail && (isOpen || !narrow.current) ? `: ${detail}` : ''}</span>
         </li>

@@ -28,9 +28,9 @@
   {#if node.may('logs')}<a class="button" href={logs}><ScrollText /><span class="wordy">Logs</span></a>{/if}
   {#if node.may('change')}
     {#each NAMES as name (name)}
-      {@const possible = selected.filter((container) => actions.isPossible(name, container)).length}
-      {@const Icon = ICONS[name]}
-      <button class:bad={name === 'delete'} disabled={possible === 0} onclick={() => actions.begin(name, selected)}>
+      {const possible = $derived(selected.filter((container) => actions.isPossible(name, container)).length)}
+      {const Icon = $derived(ICONS[name])}
+      <button class={{ bad: name === 'delete' }} disabled={possible === 0} onclick={() => actions.begin(name, selected)}>
         <Icon /><span class="wordy">{ACTIONS[name].verb}{name === 'delete' ? ' …' : ''}</span>
       </button>
     {/each}

@@ -46,7 +46,7 @@
 {#if entry.isNotice}
   <div class="notice">{readable(entry.text) || '…'}</div>
 {:else}
-  <div class="line" class:wrapped={isWrapped} class:hit={entry.isHit}>
+  <div class={['line', { wrapped: isWrapped, hit: entry.isHit }]}>
     <time datetime={entry.time} title={exact(entry.time)}>{timeOfDay(entry.time)}{milliseconds}</time>
     {#if showsName}
       <span class="name" title="{entry.name} on {entry.node}" style:color="var(--log-{colourOf(entry.name)})">{entry.name} <small>{entry.node}</small></span>

@@ -40,5 +40,5 @@
 </script>
 
 <button onclick={() => (saving ? saving.abort() : save())}>
-  <Download /><span class:wordy={!saving}>{saving ? `Saving ${bytes(size)}: cancel` : label}</span>
+  <Download /><span class={{ wordy: !saving }}>{saving ? `Saving ${bytes(size)}: cancel` : label}</span>
 </button>

@@ -103,7 +103,7 @@
   <div class="all" style:height="{size}px">
     <div style:transform="translateY({items[0]?.start ?? 0}px)">
       {#each items as item (item.key)}
-        {@const entry = entries[item.index]}
+        {const entry = $derived(entries[item.index])}
         {#if entry}
           <div data-index={item.index} {@attach measure}>{@render line(entry)}</div>
         {/if}

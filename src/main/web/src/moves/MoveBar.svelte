@@ -44,7 +44,7 @@
       {#each moves.all as move (move.id)}
         <li>
           <span>
-            <strong aria-live="polite" class:bad={move.state === 'undone'}>{headline(move)}.</strong>
+            <strong aria-live="polite" class={{ bad: move.state === 'undone' }}>{headline(move)}.</strong>
             {#if move.state === 'running' && move.waiting}The move waits.{:else if move.state === 'undone'}The move was rolled back.{:else}{amount(move) || report(move)}{/if}
           </span>
           <button aria-label="Details of the move of {move.name}" onclick={() => (moves.opened = move.id)}>Details</button>

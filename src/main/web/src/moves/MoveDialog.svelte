@@ -74,7 +74,7 @@
       <select aria-label="to the host" bind:value={to} disabled={isStarting}>
         <option value="">the cluster’s choice</option>
         {#each nodes.all.filter(({ dockerInstance }) => dockerInstance !== from) as other (other.dockerInstance)}
-          {@const { text, tone } = describeNode(other)}
+          {const { text, tone } = $derived(describeNode(other))}
           <option value={other.dockerInstance} disabled={tone !== 'good'}>{other.dockerInstance}{tone === 'good' ? '' : ` (${text})`}</option>
         {/each}
       </select>

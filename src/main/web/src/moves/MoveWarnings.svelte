@@ -6,7 +6,7 @@
 
 {#each warnings as warning, i (i)}
   <!-- The node says what is wrong, and then how to fix it. -->
-  {@const [first = '', ...rest] = warning.split(/(?<=\.) (?=[A-Z'])/)}
+  {const [first = '', ...rest] = $derived(warning.split(/(?<=\.) (?=[A-Z'])/))}
   {#snippet details()}<p>{rest.join(' ')}</p>{/snippet}
   <div><Warning text={first} children={rest.length > 0 ? details : undefined} /></div>
 {/each}

@@ -42,7 +42,7 @@
 </script>
 
 <Dialog title={headline(move)} cancel="Close" onclose={close}>
-  <p role="status" tabindex="-1" class:bad={move.state === 'undone'} bind:this={status}>
+  <p role="status" tabindex="-1" class={{ bad: move.state === 'undone' }} bind:this={status}>
     {report(move)}
     {#if move.state === 'running' && move.waiting}<span class="warn">{move.waiting}</span>{/if}
     {#if isClean}The old volumes are deleted.{/if}

@@ -33,7 +33,7 @@
     {:then findings}
       {#if findings?.every((finding) => finding.severity === 'hint')}<Warning tone="good" text="Nothing is wrong with the cluster." />{/if}
       {#each findings ?? [] as finding, i (i)}
-        {@const [line = '', rest] = finding.what.split(': ')}
+        {const [line = '', rest] = $derived(finding.what.split(': '))}
         <Warning tone={finding.severity === 'error' ? 'bad' : 'warn'} text={line.includes(finding.node) ? line : `${finding.node}: ${line}`}>
           {#if rest}<p>{finding.what}</p>{/if}
           <p>{finding.why}</p>

@@ -36,7 +36,7 @@
     </PageHeading>
     <div class="nodes">
       {#each nodes.all as node (node.dockerInstance)}
-        {@const href = `/ui/nodes/${node.dockerInstance}`}
+        {const href = $derived(`/ui/nodes/${node.dockerInstance}`)}
         <article class="card">
           <div class="bar">
             <h2><a {href}>{node.dockerInstance}</a></h2>

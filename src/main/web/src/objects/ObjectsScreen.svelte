@@ -149,7 +149,7 @@
 </div>
 
 {#if question}
-  {@const row = question}
+  {const row = $derived(question)}
   <Dialog title="Remove this {noun}?" onclose={() => (question = undefined)}>
     <p>This removes <strong>{row.name}</strong> on {row.nodes.join(', ')}. {loss}</p>
     {#if row.users.length > 0}<p><span class="warn">These containers still use it:</span> <Users users={row.users} /></p>{/if}

@@ -67,7 +67,7 @@
   {#if parts.size > 0}
     <ul aria-label="Progress">
       {#each parts as [id, { status, progressDetail }] (id)}
-        {@const { current = 0, total = 0 } = progressDetail ?? {}}
+        {const { current = 0, total = 0 } = $derived(progressDetail ?? {})}
         <li>
           <code>{id}</code>
           <span class="soft">{status}{total > 0 ? ` ${bytes(total)}` : ''}</span>

@@ -100,7 +100,7 @@
           <td class="long">{inWords(record.action)}</td>
           <td class="long">
             {#each record.subjects as { name, id, kind }, i (i)}
-              {@const text = name ?? id?.replace('sha256:', '').slice(0, 12) ?? kind}
+              {const text = $derived(name ?? id?.replace('sha256:', '').slice(0, 12) ?? kind)}
               {i > 0 ? ', ' : ''}<a href={linkTo('what', text)}>{text}</a>
             {:else}
               <span class="soft">{record.what.startsWith(record.action) ? record.what.slice(record.action.length).split(' ', 3).join(' ') : ''}</span>

@@ -18,9 +18,9 @@
 </script>
 
 {#each owners as owner (owner)}
-  {@const own = limits.filter((limit) => limit.owner === owner)}
-  {@const single = own.filter(({ used }) => used === undefined)}
-  {@const isGroup = owner.startsWith('@')}
+  {const own = $derived(limits.filter((limit) => limit.owner === owner))}
+  {const single = $derived(own.filter(({ used }) => used === undefined))}
+  {const isGroup = $derived(owner.startsWith('@'))}
   <section class="card" aria-label={owner}>
     <div class="bar">
       {#if isGroup}<Users />{:else}<User />{/if}

@@ -72,7 +72,7 @@
 <svelte:head><title>{title} · DockerMod</title></svelte:head>
 
 {#snippet list(kind: 'token' | 'share', all: Token[])}
-  {@const shown = showsRevoked ? all : valid(all)}
+  {const shown = $derived(showsRevoked ? all : valid(all))}
   {#if shown.length > 0}
     <TokenTable {kind} tokens={shown} onchange={load} />
   {:else if kind === 'token'}

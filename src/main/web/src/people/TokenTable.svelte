@@ -61,7 +61,7 @@
 </table>
 
 {#if question}
-  {@const token = question}
+  {const token = $derived(question)}
   <FormDialog title="Revoke {nameOf(token)}?" action="Revoke" isDangerous onsubmit={() => revoke(token)} onclose={() => (question = undefined)}>
     <p>All nodes refuse it at once, and end its sessions and streams. The containers keep running.</p>
     {#if kind === 'token'}

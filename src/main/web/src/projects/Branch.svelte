@@ -24,6 +24,6 @@
 </script>
 
 {#if followed}
-  {@const { branch, url, checked, summary, state, paused } = followed}
+  {const { branch, url, checked, summary, state, paused } = $derived(followed)}
   <Warning tone={state === 'failed' && !paused ? 'bad' : 'info'} text="It follows the branch {branch} of {url}, checked {checked ? ago(Date.parse(checked), clock.now) : 'never'}: {summary}" />
 {/if}

@@ -46,8 +46,8 @@
     <Warning text="No host serves {labelled.join(', ') || 'its domains'}. An administrator chooses one with “dockermod ingress add”." />
   {:else if answer.value}
     {#each sites as { domain, path, ready, replicas, certificate } (domain + path)}
-      {@const end = Date.parse(certificate?.expires ?? '')}
-      {@const hour = traffic.value?.sites[domain + path]}
+      {const end = $derived(Date.parse(certificate?.expires ?? ''))}
+      {const hour = $derived(traffic.value?.sites[domain + path])}
       <div>
         <div class="bar">
           {#if domain.startsWith('*')}
@@ -64,7 +64,7 @@
         {/if}
         {#if hour}
           <div class="soft" title="“dockermod domains logs {domain}” lists the requests.">
-            Last hour: {count(hour.requests, 'request')}{#if hour.requests > 0}, <span class:bad={hour.errors > 0}>{count(hour.errors, 'error')}</span>, {number(Math.round((hour.seconds * 1000) / hour.requests))} ms on average{/if}
+            Last hour: {count(hour.requests, 'request')}{#if hour.requests > 0}, <span class={{ bad: hour.errors > 0 }}>{count(hour.errors, 'error')}</span>, {number(Math.round((hour.seconds * 1000) / hour.requests))} ms on average{/if}
           </div>
         {/if}
       </div>

@@ -18,13 +18,13 @@
 </script>
 
 {#snippet shown({ level, text }: Finding)}
-  {@const tone = level === 'objection' ? 'bad' : 'warn'}
+  {const tone = $derived(level === 'objection' ? 'bad' : 'warn')}
   {#if headOf(text) === text}<Warning {tone} {text} />{:else}<Warning {tone} text="{headOf(text)}.">{text}</Warning>{/if}
 {/snippet}
 
 {#each kinds as kind (kind)}
-  {@const ofKind = acceptable.filter((finding) => finding.kind === kind)}
-  {@const texts = ofKind.map(({ text }) => text)}
+  {const ofKind = $derived(acceptable.filter((finding) => finding.kind === kind))}
+  {const texts = $derived(ofKind.map(({ text }) => text))}
   {#each ofKind as finding, i (i)}{@render shown(finding)}{/each}
   <label class="bar">
     <input type="checkbox" bind:checked={() => texts.every((text) => accepted.includes(text)), (isOn) => choose(texts, isOn)} />

@@ -34,7 +34,7 @@
 {#if deploys?.length}
   <ol class="panel" aria-label="Deploys">
     {#each deploys as deploy, i (deploy.number)}
-      {@const before = deploys.slice(i + 1).find(({ failed }) => !failed)}
+      {const before = $derived(deploys.slice(i + 1).find(({ failed }) => !failed))}
       <li>
         <div class="bar">
           <h2>Deploy {deploy.number}</h2>
@@ -61,7 +61,7 @@
         </div>
         <div class="soft">By {person(deploy.by)}{deploy.author && ` (${deploy.author}, unverified)`}, {ago(Date.parse(deploy.time), clock.now)} · {exact(deploy.time)}{#if deploy.commit}{' · '}<span class="mono">{deploy.commit}</span>{/if}</div>
         {#if deploy.error}
-          {@const { reason, log } = failureOf(deploy)}
+          {const { reason, log } = $derived(failureOf(deploy))}
           <div class="bad">{reason}</div>
           {#if log}<pre class="output">{log}</pre>{/if}
         {/if}

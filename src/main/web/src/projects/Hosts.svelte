@@ -9,7 +9,7 @@
 
 <span>
   {#each [...new Set(names)].sort() as name, i (name)}
-    {@const { text, tone } = describeNode(nodes.find(name) ?? { state: 'up' })}
+    {const { text, tone } = $derived(describeNode(nodes.find(name) ?? { state: 'up' }))}
     {i > 0 ? ', ' : ''}{#if tone === 'bad' && node.me?.role !== 'reader'}<a class="bad" href="/ui/nodes/{name}">{name} ({text})</a>{:else}{name}{/if}
   {/each}
 </span>

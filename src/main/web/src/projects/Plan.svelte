@@ -16,7 +16,7 @@
 
 <ul aria-label="Plan">
   {#each steps as step (step.service)}
-    {@const { service, action, image, containers, order, reason, changes } = step}
+    {const { service, action, image, containers, order, reason, changes } = $derived(step)}
     <li>
       <span class="badge {TONES[action]}">{action === 'keep' && changes ? 'Next run' : WORDS[action]}</span>
       <div>

@@ -17,7 +17,7 @@
 
 <span class="bar mono">
   {#each ports.slice(0, most) as { short, link, host }, i (i)}
-    {@const text = isSpread ? `${host} ${short}` : short}
+    {const text = $derived(isSpread ? `${host} ${short}` : short)}
     {#if link}<a href={link} target="_blank" rel="noreferrer" title="Open {link}">{text} <ExternalLink /></a>{:else}<span>{text}</span>{/if}
   {/each}
   {#if ports.length > most}<span class="soft">and {ports.length - most} more</span>{/if}

@@ -54,7 +54,7 @@
     <Plan steps={run.plan}>
       {#snippet below({ service, action })}
         {#each newsOf(run, project.name, service, members.filter((each) => serviceOf(each) === service).map(({ name }) => name)) as { name, event } (name)}
-          {@const [Mark, tone] = /^(Failed|Error)/.test(event) ? [X, 'bad'] : event === 'Removed the new one' ? [Undo2, 'warn'] : GOOD.test(event) ? [Check, 'good'] : [LoaderCircle, 'spin']}
+          {const [Mark, tone] = $derived(/^(Failed|Error)/.test(event) ? [X, 'bad'] : event === 'Removed the new one' ? [Undo2, 'warn'] : GOOD.test(event) ? [Check, 'good'] : [LoaderCircle, 'spin'])}
           <div class="news"><span class={tone}><Mark /></span> {name} <span class="soft">{event === 'Waiting' ? 'Waiting until it is ready' : event}</span></div>
         {:else}
           {#if action !== 'keep' && !run.isRollingBack}<div class="news soft">Waits for its turn</div>{/if}

@@ -40,7 +40,7 @@
         <thead><tr><th>Project</th><th>State</th><th>Services</th><th>Hosts</th><th>Ports</th>{#if node.may('create')}<th>Backup</th>{/if}<th>Last change</th></tr></thead>
         <tbody>
           {#each shown as project (project.address)}
-            {@const { name, host, owner, address, members, stored, backup } = project}
+            {const { name, host, owner, address, members, stored, backup } = $derived(project)}
             <tr>
               <td class="long"><a href={address}>{name}</a> {#if owner}<span class="soft">of {owner}</span>{/if}</td>
               <td><span class="bar"><ProjectState {project} /></span></td>

@@ -45,8 +45,8 @@
     <thead><tr><th>Secret</th><th>Used by</th><th>Last change</th><th><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
       {#each secrets as secret (`${secret.owner}/${secret.project}/${secret.name}`)}
-        {@const { name, outdated = [], changed, by } = secret}
-        {@const usedBy = [...(secret.usedBy ?? []), ...(secret.neededBy ?? [])]}
+        {const { name, outdated = [], changed, by } = $derived(secret)}
+        {const usedBy = $derived([...(secret.usedBy ?? []), ...(secret.neededBy ?? [])])}
         <tr>
           <td class="long"><strong class="mono">{name}</strong> {#if !secret.project}<span class="badge soft">all projects</span>{/if}</td>
           <td class="long" data-title="Used by">

@@ -15,10 +15,10 @@
   const figure = $derived(text ?? `${percent} %`);
 </script>
 
-<span class="meter" class:inline role="meter" aria-label={label} aria-valuenow={Math.min(percent, 100)} aria-valuetext={figure}>
+<span class={['meter', { inline }]} role="meter" aria-label={label} aria-valuenow={Math.min(percent, 100)} aria-valuetext={figure}>
   <span class="soft cut">{label}</span>
   <span class="figure">{figure}</span>
-  <span class="track"><span class:high={percent >= 80} class:full={percent >= 95} style:width="{Math.min(percent, 100)}%"></span></span>
+  <span class="track"><span class={{ high: percent >= 80, full: percent >= 95 }} style:width="{Math.min(percent, 100)}%"></span></span>
 </span>
 
 <style>

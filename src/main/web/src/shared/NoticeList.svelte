@@ -5,10 +5,10 @@
 
 <div class="notices" role="status" aria-live="polite">
   {#each notices.all as notice (notice.id)}
-    <div class="notice" class:error={notice.isError}>
+    <div class={['notice', { error: notice.isError }]}>
       <span>{notice.text}</span>
       {#if notice.action}
-        {@const { label, run } = notice.action}
+        {const { label, run } = $derived(notice.action)}
         <button onclick={() => (notices.close(notice.id), run())}>{label}</button>
       {/if}
       <button class="plain" aria-label="Close this message" onclick={() => notices.close(notice.id)}><X /></button>

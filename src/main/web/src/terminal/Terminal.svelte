@@ -119,7 +119,7 @@
   }
 </script>
 
-<section class="panel" class:full={isFull} aria-label="Terminal in {name}">
+<section class={['panel', { full: isFull }]} aria-label="Terminal in {name}">
   <div class="bar tools">
     <span role="status" class={isOver ? 'warn' : ''}>{message}</span>
     {#if isOver}<button class="main" onclick={() => again()}>Connect again</button>{/if}

@@ -46,7 +46,7 @@
 </script>
 
 <Dialog title="Newer images" cancel="Close" {onclose}>
-  <p role="status" class:warn={failure} tabindex="-1" bind:this={status}>
+  <p role="status" class={{ warn: failure }} tabindex="-1" bind:this={status}>
     {#if failure}
       {failure}
     {:else if !result}
@@ -62,7 +62,7 @@
     <div class="images">
       {#each outdated as version, place}
         <label>
-          <input type="checkbox" value={place} bind:group={ticked} />
+          <input type="checkbox" bind:checked={() => ticked.includes(place), (isOn) => (ticked = isOn ? [...ticked, place] : ticked.filter((other) => other !== place))} />
           <span>
             <strong>{version.image}</strong><br /><span class="soft">{namesOf(version)}</span>
             {#if version.failure}<br /><span class="warn">{version.failure}</span>{/if}
