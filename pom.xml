@@ -31,21 +31,22 @@
 		<docker-java.version>3.7.1</docker-java.version>
 		<picocli.version>4.7.7</picocli.version>
 		<hazelcast.version>5.7.0</hazelcast.version>
-		<nimbus.version>10.11.1</nimbus.version>
+		<nimbus.version>10.11.2</nimbus.version>
 		<nimbus-oidc.version>11.39.1</nimbus-oidc.version>
 		<spring-modulith.version>2.1.1</spring-modulith.version>
 		<swagger-parser.version>2.1.49</swagger-parser.version>
 		<swagger-ui.version>5.36.0</swagger-ui.version>
 		<jimfs.version>1.3.2</jimfs.version>
 		<testcontainers.version>2.0.5</testcontainers.version>
-		<checkstyle.version>13.11.0</checkstyle.version>
-		<error-prone.version>2.52.0</error-prone.version>
+		<checkstyle.version>14.6.0</checkstyle.version>
+		<error-prone.version>2.54.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
-		<!-- newer patches than Spring Boot's; remove each one when Spring Boot has caught up -->
+		<!-- newer releases than Spring Boot's; remove each one when Spring Boot has caught up -->
+		<!-- 5.7 lacks a constructor that docker-java calls -->
 		<httpclient5.version>5.6.6</httpclient5.version>
-		<jackson-bom.version>3.1.10</jackson-bom.version>
-		<jackson-2-bom.version>2.21.10</jackson-2-bom.version>
+		<jackson-bom.version>3.3.1</jackson-bom.version>
+		<jackson-2-bom.version>2.23.1</jackson-2-bom.version>
 		<logback.version>1.6.10</logback.version>
 		<!-- -Dpackage.skip leaves out the Debian package -->
 		<package.skip>false</package.skip>
@@ -396,6 +397,25 @@
 					</execution>
 				</executions>
 			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-enforcer-plugin</artifactId>
+				<executions>
+					<execution>
+						<goals>
+							<goal>enforce</goal>
+						</goals>
+						<configuration>
+							<rules>
+								<requireMavenVersion>
+									<version>3.10</version>
+									<message>The build needs Maven 3.10 or later: run ./mvnw, which downloads it.</message>
+								</requireMavenVersion>
+							</rules>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 			<!-- script/test calls the goals of these two linters -->
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
@@ -566,7 +586,7 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
-				<version>3.8.0</version>
+				<version>3.8.1</version>
 				<executions>
 					<!-- the web UI, past the filtering of resources -->
 					<execution>

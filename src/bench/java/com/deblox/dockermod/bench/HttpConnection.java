@@ -76,7 +76,7 @@ final class HttpConnection implements Closeable {
 			byte[] body = new byte[0];
 			if (MessageSupport.canResponseHaveBody(request.getMethod(), response)) {
 				connection.receiveResponseEntity(response);
-				body = EntityUtils.toByteArray(response.getEntity());
+				body = EntityUtils.toByteArray(response.getEntity(), Integer.MAX_VALUE);
 			}
 			if (!DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, HttpCoreContext.create())) {
 				close();

@@ -24,8 +24,7 @@ class IngressStoreTests {
 
 	private static final DnsOrder ORDER = new DnsOrder(List.of(NAME), "exec", Map.of(), List.of(), 0, "key");
 
-	private static final SiteCertificate CERTIFICATE = IngressBeans.certificate(SiteCertificate.OWN, NAME,
-			Instant.now());
+	private final SiteCertificate certificate = IngressBeans.certificate(SiteCertificate.OWN, NAME, Instant.now());
 
 	private final MemoryMap<IngressEntry> entries = new MemoryMap<>();
 
@@ -39,8 +38,8 @@ class IngressStoreTests {
 
 	@Test
 	void replaceKeysOnAFullDiskRenewsEachCertificate() {
-		this.store.putIssued("blog.test", CERTIFICATE);
-		this.store.orders().put(ORDER, CERTIFICATE);
+		this.store.putIssued("blog.test", this.certificate);
+		this.store.orders().put(ORDER, this.certificate);
 		onFullDisk(this.store::replaceKeys);
 		assertThat(this.store.attempt("blog.test")).isNotNull();
 		assertThat(this.store.orders().attempt(ORDER)).isNotNull();
@@ -49,8 +48,8 @@ class IngressStoreTests {
 
 	@Test
 	void orderOnAFullDiskIsRenewedAndGoesWithItsCertificate() {
-		onFullDisk(() -> this.store.orders().put(ORDER, CERTIFICATE));
-		assertThat(this.store.orders().of(CERTIFICATE)).isEqualTo(ORDER);
+		onFullDisk(() -> this.store.orders().put(ORDER, this.certificate));
+		assertThat(this.store.orders().of(this.certificate)).isEqualTo(ORDER);
 		onFullDisk(() -> this.store.putOwn(NAME, null));
 		assertThat(this.store.ownCertificates()).isEmpty();
 		assertThat(this.store.orders().all()).isEmpty();
@@ -60,8 +59,8 @@ class IngressStoreTests {
 	void issuedCertificateNeedsNoDisk() {
 		this.entries.disk = () -> false;
 		this.store.putAttempt(NAME, new IngressEntry.Attempt(1, 0, null, null));
-		this.store.putIssued(NAME, CERTIFICATE);
-		assertThat(this.store.issued(NAME)).isEqualTo(CERTIFICATE);
+		this.store.putIssued(NAME, this.certificate);
+		assertThat(this.store.issued(NAME)).isEqualTo(this.certificate);
 		assertThat(this.store.attempt(NAME)).isNull();
 	}
 
