@@ -46,7 +46,8 @@ class BackupCommandTests {
 
 	private final List<String> bodies = new CopyOnWriteArrayList<>();
 
-	private final FakeNode node = new FakeNode().on("/cluster/backups", (exchange) -> answer(exchange, ARCHIVE))
+	private final FakeNode node = new FakeNode().json("/cluster/backups/nightly", "{}")
+		.on("/cluster/backups", (exchange) -> answer(exchange, ARCHIVE))
 		.json("/cluster/backups/result", "")
 		.on("/cluster/backups/restore", (exchange) -> answer(exchange, """
 				{"dockerInstance": "node2", "volumes": ["db", "files"], "warnings": ["No folders"],
@@ -225,8 +226,8 @@ class BackupCommandTests {
 				"restore", "-"))
 			.isEqualTo(expected);
 		assertThat(this.bodies).containsExactly(ARCHIVE, ARCHIVE);
-		assertThat(this.node.requests).containsExactly("POST /cluster/backups/restore?node=node2",
-				"POST /cluster/backups/restore");
+		assertThat(this.node.requests).filteredOn((request) -> request.startsWith("POST"))
+			.containsExactly("POST /cluster/backups/restore?node=node2", "POST /cluster/backups/restore");
 	}
 
 	@Test
