@@ -87,6 +87,22 @@ origins() {
   done
 }
 
+# servers TREE... prints a record for each data directory, with the id that its server has drawn at its first start: PostgreSQL's system
+# identifier, MySQL's server UUID, or the UUID in MariaDB's control file. The record is empty for any other tree.
+servers() {
+  local tree
+  for tree; do
+    if [[ -f $tree/global/pg_control ]]; then
+      head -c 8 -- "$tree/global/pg_control"
+    elif [[ -f $tree/auto.cnf ]]; then
+      tail -c 37 -- "$tree/auto.cnf"
+    elif [[ -f $tree/aria_log_control ]]; then
+      head -c 20 -- "$tree/aria_log_control"
+    fi | od -An -v -tx1 | tr -d ' \n'
+    printf '\0'
+  done
+}
+
 # devices PID PATH... prints a record with the device that each process has mounted at a path. It is empty without such a mount.
 devices() {
   local device inner

@@ -205,13 +205,7 @@ public record BackupManifest(ObjectNode json) {
 	}
 
 	public List<SavedMount> mounts() {
-		return list("mounts", BackupManifest::mount);
-	}
-
-	static SavedMount mount(JsonNode one) {
-		return new SavedMount(text(one, "dockerInstance"), text(one, "container"), text(one, "service"),
-				text(one, "path"), text(one, "type"), text(one, "source"), text(one, "copy"), text(one, "reason"),
-				text(one, "database"));
+		return list("mounts", SavedMount::of);
 	}
 
 	public List<SavedDump> dumps() {
@@ -268,6 +262,15 @@ public record BackupManifest(ObjectNode json) {
 	/** Returns the containers whose dump or copy has failed. */
 	public List<String> failedDatabases() {
 		return texts(this.json, "failedDatabases");
+	}
+
+	/** Returns the errors that only say that the files of a mount were deleted. */
+	public List<String> emptied() {
+		return texts(this.json, "emptied");
+	}
+
+	public void addEmptied(String error) {
+		array("emptied").add(error);
 	}
 
 	/** Notes a container whose dump or consistent copy has failed. */
@@ -328,7 +331,7 @@ public record BackupManifest(ObjectNode json) {
 	/** Notes that the archive lacks the data of a mount after all. */
 	public void dropCopy(SavedMount mount, String reason) {
 		array("mounts").valueStream()
-			.filter((one) -> mount(one).equals(mount))
+			.filter((one) -> SavedMount.of(one).equals(mount))
 			.forEach((one) -> ((ObjectNode) one).put("reason", reason).remove("copy"));
 	}
 
@@ -343,7 +346,7 @@ public record BackupManifest(ObjectNode json) {
 	/** Adds the data of a further host. */
 	public void addPart(BackupManifest part) {
 		List.of("volumes", "folders", "writtenFolders", "secrets", "secretVersions", "dumps", "externalVolumes",
-				"failedDatabases")
+				"failedDatabases", "emptied")
 			.forEach((field) -> part.json.path(field).forEach(array(field)::add));
 	}
 

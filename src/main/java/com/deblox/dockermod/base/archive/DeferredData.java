@@ -156,7 +156,7 @@ final class DeferredData {
 
 	/** Describes a mount as the earlier backup has saved its source. */
 	private static void addCopy(ObjectNode json, List<SavedMount> earlier) {
-		SavedMount mount = BackupManifest.mount(json);
+		SavedMount mount = SavedMount.of(json);
 		earlier.stream()
 			.filter((one) -> one.source().equals(mount.source()) && mount.copy().isEmpty() && !mount.isLeftByLabel())
 			.max(Comparator.comparing((one) -> one.container().equals(mount.container())))

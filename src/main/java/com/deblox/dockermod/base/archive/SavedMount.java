@@ -1,6 +1,7 @@
 package com.deblox.dockermod.base.archive;
 
 import com.deblox.dockermod.base.labels.Labels;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A mount of a container in the manifest of a backup. What does not apply is an empty
@@ -18,6 +19,13 @@ public record SavedMount(String node, String container, String service, String p
 
 	/** Archives store this reason, and a restore reads it, so it must not change. */
 	public static final String LEFT_BY_LABEL = "the label " + Labels.BACKUP_LEAVE + " names it";
+
+	static SavedMount of(JsonNode one) {
+		return new SavedMount(one.path("dockerInstance").asString(""), one.path("container").asString(""),
+				one.path("service").asString(""), one.path("path").asString(""), one.path("type").asString(""),
+				one.path("source").asString(""), one.path("copy").asString(""), one.path("reason").asString(""),
+				one.path("database").asString(""));
+	}
 
 	public boolean isLeftByLabel() {
 		return this.reason.equals(LEFT_BY_LABEL);

@@ -47,7 +47,7 @@ public enum FindingKind {
 	NO_ROLLBACK(Level.CHANGE, Stake.UPTIME, "If the deploy fails, the project's own proxy cannot return."),
 
 	UNSAVED_WRITES(Level.DANGER, Stake.DATA,
-			"A service may write to a mounted file that its next container, or another service, does not get."),
+			"A service may write to a file that its next container, or another service, does not get."),
 
 	SHARED_FOLDER(Level.DANGER, Stake.DATA, "A relative path leads to a folder that other projects can get, too."),
 

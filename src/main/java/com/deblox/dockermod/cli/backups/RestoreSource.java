@@ -99,6 +99,8 @@ final class RestoreSource {
 			.collect(Collectors.groupingBy(StoredBackup::subject))
 			.values()
 			.stream()
+			// whoever restores a running project wants deleted files back
+			.map((backups) -> backups.stream().filter((one) -> StoredBackup.isId(at) || !one.isEmptied()).toList())
 			.flatMap((backups) -> StoredBackup.choose(backups, at, clock).stream())
 			.toList();
 		if (found.isEmpty()) {

@@ -17,12 +17,12 @@ import tools.jackson.databind.JsonNode;
  * not begin to stop the containers of a running cluster at night unless the user names a
  * storage.
  *
- * @param location the repository, or an empty text unless the action is to set up
+ * @param location the repository, or an empty text for the one that the cluster has had
  * @param servers those that the action concerns, the one with a setup first
  */
 record BackupChoice(Action action, String location, List<Facts> servers) {
 
-	static final String DEFAULT_FOLDER = "/srv/backups";
+	static final String DEFAULT_FOLDER = "/var/lib/dockermod-backups";
 
 	private static final BackupChoice NONE = new BackupChoice(Action.KEEP, "", List.of());
 
@@ -71,7 +71,12 @@ record BackupChoice(Action action, String location, List<Facts> servers) {
 			return new BackupChoice(Action.SET_UP, Objects.requireNonNullElse(goal.backups(), DEFAULT_FOLDER),
 					enough(servers.stream()));
 		}
-		return isDecided ? NONE : new BackupChoice(Action.OFFER, "", List.of());
+		// a restored cluster can be an exercise, whose backups would replace those of the
+		// real one
+		if (CliJson.text(state, "state").equals("expected")) {
+			return new BackupChoice(Action.OFFER, "", List.of());
+		}
+		return isDecided ? NONE : new BackupChoice(Action.OFFER, DEFAULT_FOLDER, List.of());
 	}
 
 	private static List<Facts> enough(Stream<Facts> servers) {
@@ -140,7 +145,7 @@ record BackupChoice(Action action, String location, List<Facts> servers) {
 		/** Tells the cluster that it wants none. */
 		DECLINE,
 
-		/** Names the command, because the cluster runs projects without backups. */
+		/** Names the command, because the cluster runs without backups. */
 		OFFER,
 
 		KEEP

@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.install;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -54,7 +55,12 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 	/** Returns the exit status. */
 	int finish() {
 		if (this.plan.goal().preparesOnly()) {
-			say("The servers are ready. Next, run 'dockermod --context NAME cluster restore --first " + first() + "'.");
+			say("The servers are ready. Next, run this with the context of the lost cluster. If its backups are in a folder, first copy that to "
+					+ first() + ".");
+			say(this.plan.steps()
+				.stream()
+				.map((step) -> step.facts() + "=" + step.networkInterface())
+				.collect(Collectors.joining(" --join ", "  dockermod --context NAME cluster restore --first ", "")));
 			return ExitStatus.SUCCESS;
 		}
 
@@ -112,8 +118,8 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 					: "For domains with HTTPS, first repeat this command with --ingress.");
 		}
 		if (this.plan.backups().action() == BackupChoice.Action.OFFER) {
-			say("The cluster makes no backups. To begin, run:");
-			say("  " + dockermod + " backups setup " + BackupChoice.DEFAULT_FOLDER + " --try --hourly");
+			say("No server makes backups. To begin, run:");
+			say("  " + dockermod + " backups setup " + (this.plan.backups().location() + " --try --hourly").strip());
 		}
 		if (findings.stream().anyMatch((finding) -> finding.check().equals(ONE_BACKUP_HOST))) {
 			say("Only one of the servers that made backups is left. To have two again, run:");

@@ -17,6 +17,7 @@ import com.deblox.dockermod.cli.backups.setup.ServersSetup;
 import com.deblox.dockermod.cli.backups.setup.SetupServer;
 import com.deblox.dockermod.cli.backups.setup.StorageAccess;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.connection.ServerCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ public record RemoteRestore(Invocation command, Server first, List<Server> other
 		String location = (named != null) ? named : variables.get(NightlySettings.REPOSITORY);
 		if (location == null) {
 			throw new CommandException(ExitStatus.USAGE, "There is no " + file
-					+ ": name the context of the lost cluster with --context, or name its repository");
+					+ ": name the context of the lost cluster with --context, as the other files of that folder are called, or name its repository");
 		}
 		ServersSetup.checkLocation(location);
 		variables.put(NightlySettings.REPOSITORY, location);
@@ -58,6 +59,7 @@ public record RemoteRestore(Invocation command, Server first, List<Server> other
 			throws InterruptedException {
 		String location = Objects.requireNonNull(settings.get(NightlySettings.REPOSITORY));
 		SetupServer server = SetupServer.of(this.first.shell(), this.command.environment());
+		checkFolder(location);
 		new StorageAccess(this.command).await(List.of(server), location);
 		List<String> words = Stream.concat(Stream.of("cluster", "restore", location), options.stream()).toList();
 		if (!this.others.isEmpty() && options.contains("--dry-run")) {
@@ -81,13 +83,24 @@ public record RemoteRestore(Invocation command, Server first, List<Server> other
 		}
 		int status = server.runWith(settings, Stream.concat(words.stream(), placements.stream()).toList());
 		if (status == ExitStatus.SUCCESS && !options.contains("--dry-run")) {
-			say("Your context is as it was. Unless this is an exercise, point it at the new servers:");
-			say("  dockermod --node " + this.first.destination().address() + " context "
-					+ this.command.options.clusterName(this.command.environment()));
+			say("Your context is as it was. Unless this is an exercise, point it at the new servers, and let them make backups:");
+			String context = this.command.options.clusterName(this.command.environment());
+			say("  dockermod --node " + this.first.destination().address() + " context " + context);
 			say("  dockermod cluster install " + this.first
 					+ this.others.stream().map((one) -> " " + one).collect(Collectors.joining()));
+			say("  dockermod --context " + context + " backups setup --try --hourly");
 		}
 		return status;
+	}
+
+	private void checkFolder(String location) {
+		NightlySettings.naming(location).localFolder().map(ServerCommand::pathOf).ifPresent((folder) -> {
+			if (this.first.run("look for " + folder, List.of("sh", "-c", "[ ! -e \"$0/config\" ] || echo yes", folder))
+				.isEmpty()) {
+				throw new CommandException(ExitStatus.FAILED, this.first + " has no backups in " + folder
+						+ ": copy that folder there from a server that has made them, or from its disk");
+			}
+		});
 	}
 
 	private void addOthers() throws InterruptedException {

@@ -78,9 +78,10 @@ record ProjectFacts(Invocation command, String name, String owner, Consumer<Stri
 		if (problems.stream().anyMatch((one) -> text(one, "kind").equals("backup-at-risk"))) {
 			return "all data on the host that has its only backups";
 		}
-		Instant completed = TextFormat.instant(backup.path("completed"));
+		Instant completed = TextFormat.instant(backup.path("survives"));
 		if (completed == null) {
-			return (backup.hasNonNull("partial") ? "all data that needs a stop" : "all data") + ", if a host dies now";
+			return ((backup.hasNonNull("partial") && !backup.hasNonNull("completed")) ? "all data that needs a stop"
+					: "all data") + ", if a host dies now";
 		}
 		return "at most the writes of the last "
 				+ TextFormat.duration(Duration.between(completed, this.command.environment().clock().instant()))

@@ -9,6 +9,7 @@ import com.deblox.dockermod.features.backups.databases.BackupLabelCheck;
 import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.databases.OpenDatabaseCheck;
 import com.deblox.dockermod.features.backups.databases.ServerMounts;
+import com.deblox.dockermod.features.backups.databases.UnsavedKeysCheck;
 import com.deblox.dockermod.features.backups.images.BackupImages;
 import com.deblox.dockermod.features.backups.journal.BackupJournals;
 import com.deblox.dockermod.features.backups.journal.DataSwap;
@@ -57,9 +58,9 @@ import org.springframework.context.annotation.Import;
 		BackupSequence.class, ExpectedData.class, LostData.class, SavedProjectReader.class, RestoreForwarder.class,
 		RestoreReceiver.class, ArchiveTransfer.class, RestoreSurvey.class, RestoreSecrets.class, DataOnlyRestore.class,
 		StartingRestore.class, ProjectAdoption.class, ProjectCopies.class, RestoreDeployer.class, RestoredLosses.class,
-		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, NightlyStopCheck.class,
-		StaleProxies.class, Fallbacks.class, HeldData.class, OverdueBackups.class, MountMemory.class,
-		VanishedData.class })
+		FormerManifest.class, DumpLoader.class, BackupLabelCheck.class, OpenDatabaseCheck.class, UnsavedKeysCheck.class,
+		NightlyStopCheck.class, StaleProxies.class, Fallbacks.class, HeldData.class, OverdueBackups.class,
+		MountMemory.class, VanishedData.class })
 class BackupsConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(BackupsConfiguration.class);

@@ -68,7 +68,8 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 		this.records.write(new BackupSubject("host", self(), "", ""), (last) -> {
 			boolean isOwn = last.setup() != null && !isGone(last);
 			return changed(last, fields.has("storage") ? now : isOwn ? last.completed() : 0, isDisabled ? null
-					: changed(isOwn ? setupOf(last) : new BackupRecord.Setup("", now, 0, "", Map.of(), null, null),
+					: changed(
+							isOwn ? setupOf(last) : new BackupRecord.Setup("", now, 0, "", Map.of(), null, null, null),
 							fields, now));
 		});
 	}
@@ -90,7 +91,8 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 							.collect(Collectors.toMap(Map.Entry::getKey, (one) -> one.getValue().asLong(0)))
 						: storage.equals(before.storage()) ? before.saved() : Map.of(),
 				daemonOf(this.nodes.self()).orElse(before.daemon()),
-				fields.has("live") ? Boolean.valueOf(fields.path("live").asBoolean(false)) : before.live());
+				fields.has("live") ? Boolean.valueOf(fields.path("live").asBoolean(false)) : before.live(),
+				fields.has("storage") ? fields.path("folder").stringValue(null) : before.folder());
 	}
 
 	private Optional<String> daemonOf(NodeName host) {

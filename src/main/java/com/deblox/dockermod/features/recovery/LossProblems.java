@@ -47,12 +47,15 @@ record LossProblems(Nodes nodes, LostParts parts, LossWatch watch, ResourceIndex
 				+ ". If the host is dead, run 'dockermod nodes recover " + node + "'";
 	}
 
-	/** Returns the time of the last complete backup, or else of the last partial one. */
+	/**
+	 * Returns the time of the last complete backup elsewhere, or else of any last one.
+	 */
 	@Nullable String backupOf(LostPart part) {
 		LastBackups.Last last = part.name().isEmpty() ? null
 				: this.backups.of(new ProjectId(part.name(), part.owner(), part.node()));
 		return Optional.ofNullable(last)
-			.map((one) -> (one.completed() != null) ? one.completed() : one.partial())
+			.map((one) -> (one.survives() != null) ? one.survives()
+					: (one.completed() != null) ? one.completed() : one.partial())
 			.orElse(null);
 	}
 

@@ -52,7 +52,8 @@ class HourlyRunTests {
 			.contains("the backups in fake:storage stay there");
 		this.host.run(0, "backups disable");
 		assertThat(this.cluster.setups).endsWith("{\"hourly\":true,\"live\":false,\"storage\":\"\"}",
-				"{\"hourly\":false,\"live\":false,\"storage\":\"a\"}", "{\"disabled\":true}");
+				"{\"hourly\":false,\"live\":false,\"folder\":\"" + this.home + "\",\"storage\":\"a\"}",
+				"{\"disabled\":true}");
 	}
 
 	@Test
@@ -126,6 +127,31 @@ class HourlyRunTests {
 			assertThat(this.host.run(0, "cluster restore fake:storage")).contains("--try --hourly --time=04:30");
 			assertThat(next.projects).isEqualTo(Map.of("shop", "new orders", "wiki", "pages"));
 			assertThat(next.secret).isEqualTo("new");
+		}
+	}
+
+	@Test
+	void emptiedFolderHoldsNoRecoveryBackAndKeepsTheLastBackupWithItsFiles() {
+		this.host.run(0, HOUR);
+		this.cluster.incomplete.add("shop");
+		this.cluster.fields.putArray("emptied").add("A volume is missing");
+		this.cluster.projects.put("shop", "new orders");
+		for (int night = 0; night < 3; night++) {
+			this.host.nextNight();
+			this.host.run(4, HOUR);
+			this.host.nextNight();
+			this.host.run(4, "backups run");
+		}
+		assertThat(this.host.backups()).filteredOn((row) -> row.startsWith("shop,complete")).hasSize(1);
+		assertThat(runsOf("shop")).filteredOn((row) -> row.startsWith("hourly"))
+			.as("the later hours expire")
+			.hasSize(1);
+		try (FakeBackupCluster next = new FakeBackupCluster("b")) {
+			this.host.connect(next);
+			assertThat(this.host.run(4, "cluster restore fake:storage --dry-run"))
+				.contains("deleted after the backup from 2026-01-01T03:00:00Z");
+			assertThat(this.host.run(4, "cluster restore fake:storage")).contains("A volume is missing");
+			assertThat(next.projects).containsEntry("shop", "new orders");
 		}
 	}
 

@@ -27,4 +27,15 @@ class RestoreSourceTests {
 		assertThat(RestoreSource.choose(all, "shop", "aaaaaaaa", Clock.systemUTC())).isEqualTo(ofAnn);
 	}
 
+	@Test
+	void latestIsTheBackupFromBeforeAFolderWasEmptied() {
+		StoredBackup good = new StoredBackup("aaaaaaaa", Instant.EPOCH, "",
+				List.of("kind=project", "name=shop", StoredBackup.COMPLETE));
+		StoredBackup emptied = new StoredBackup("bbbbbbbb", Instant.EPOCH.plusSeconds(1), "",
+				List.of("kind=project", "name=shop", StoredBackup.INCOMPLETE, StoredBackup.EMPTIED));
+		assertThat(RestoreSource.choose(List.of(good, emptied), "shop", "latest", Clock.systemUTC())).isEqualTo(good);
+		assertThat(RestoreSource.choose(List.of(good, emptied), "shop", "bbbbbbbb", Clock.systemUTC()))
+			.isEqualTo(emptied);
+	}
+
 }

@@ -58,16 +58,22 @@ class DrillLabTests extends AbstractServersLabTests {
 				+ """
 						dockermod cluster install --name production --ingress root@host-a root@host-b admin@host-c | tee ~/installed
 						source ~/.docker/dockermod-backups/production.env
-						[[ $(<~/installed) == *'to /srv/backups each hour'*production.env* && $(<~/installed) != *"$RESTIC_PASSWORD"* ]]
+						[[ $(<~/installed) == *'to /var/lib/dockermod-backups each hour'*production.env* && $(<~/installed) != *"$RESTIC_PASSWORD"* ]]
 						unset RESTIC_PASSWORD RESTIC_REPOSITORY
 						"""
 				+ DEPLOY_AND_WRITE
 				+ """
-						started=$(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1)
-						for host in host-a host-b; do ssh root@$host 'systemctl is-active dockermod-{hourly,nightly}.timer && systemctl start dockermod-hourly'; done
-						[[ $(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1) == "$started" ]]
-						dockermod status
-						says 'no problems' dockermod problems
+								started=$(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1)
+								for host in host-a host-b; do ssh root@$host 'systemctl is-active dockermod-{hourly,nightly}.timer && systemctl start dockermod-hourly'; done
+								[[ $(docker inspect --format '{{.State.StartedAt}}' shop-{db,cache,files}-1) == "$started" ]]
+								dockermod status
+								says 'no problems' dockermod problems
+						mkdir ~/browser && cd ~/browser
+						echo 'services: {files: {image: nginx, volumes: ["/var/lib/dockermod-backups:/b"], labels: {dockermod.backup: live}}}' >compose.yaml
+						dockermod deploy
+						dockermod backups create browser -o ~/browser.tar
+						[[ $(tar -tf ~/browser.tar) == *dockermod-backups* && $(tar -tf ~/browser.tar) != *dockermod-backups/config* ]]
+						dockermod projects purge browser --yes
 						""");
 		this.lab.run("debian-off", "debian1");
 		type("""
@@ -96,17 +102,21 @@ class DrillLabTests extends AbstractServersLabTests {
 				""");
 		this.lab.run("debian-off", "debian1");
 		type("""
-				dockermod cluster install --prepare root@host-b admin@host-c
-				restore='dockermod --context production cluster restore --first root@host-b --join admin@host-c --interface eth0'
+				restore=$(dockermod cluster install --prepare root@host-b admin@host-c | tail -1)
+				restore=${restore/NAME/production}
 				$restore --dry-run >~/keys && exit 1
-				"""
-				+ addKey + """
-						says 'shop' $restore --dry-run
-						$restore | tee ~/restored
-						source <(grep '^  dockermod ' ~/restored)
-						export DOCKER_CONTEXT=production
-						[[ $(dockermod nodes --quiet | xargs) == 'host-b host-c' ]]
-						""" + DATA_IS_BACK);
+				""" + addKey + """
+				says 'shop' $restore --dry-run
+				$restore | tee ~/restored
+				source <(tail -3 ~/restored | head -2)
+				setup=$(tail -1 ~/restored)
+				$setup >~/keys && exit 1
+				""" + addKey + """
+				$setup
+				ssh admin@host-c systemctl is-active dockermod-hourly.timer
+				export DOCKER_CONTEXT=production
+				[[ $(dockermod nodes --quiet | xargs) == 'host-b host-c' ]]
+				""" + DATA_IS_BACK);
 	}
 
 	private String project() {

@@ -182,16 +182,16 @@ class PlannerTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			new      | 1 |              | SET_UP /srv/backups host1
-			new      | 3 |              | SET_UP /srv/backups host1 host2
+			new      | 1 |              | SET_UP /var/lib/dockermod-backups host1
+			new      | 3 |              | SET_UP /var/lib/dockermod-backups host1 host2
 			new      | 3 | s3:store/b   | SET_UP s3:store/b host1 host2
 			new      | 3 | none         | DECLINE host1
-			empty    | 2 |              | SET_UP /srv/backups host1 host2
-			used     | 2 |              | OFFER
+			empty    | 2 |              | SET_UP /var/lib/dockermod-backups host1 host2
+			used     | 2 |              | OFFER /var/lib/dockermod-backups
 			used     | 2 | /mnt         | SET_UP /mnt host1 host2
 			declined | 2 |              | KEEP
 			declined | 2 | /mnt         | SET_UP /mnt host1 host2
-			restored | 2 |              | KEEP
+			restored | 2 |              | OFFER
 			silent   | 2 |              | KEEP
 			half     | 2 |              | EXTEND host1 host2
 			single   | 3 |              | EXTEND host1 host2
@@ -210,7 +210,7 @@ class PlannerTests {
 			.requireNonNull(Map
 				.of("new", "", "silent", MEMBER, "empty", two + "backups={'state': 'undecided'}", "used",
 						two + "backups={'cluster': ''};projects=yes", "declined", two + "backups={'state': 'declined'}",
-						"restored", two + "backups={'cluster': 'id'}", "half", two + setup, "single",
+						"restored", two + "backups={'state': 'expected'}", "half", two + setup, "single",
 						MEMBER + nodes("up 2.0.0") + setup + "projects=yes", "one", two + setup + "projects=yes")
 				.get(cluster))
 			.replace('\'', '"');
@@ -235,7 +235,8 @@ class PlannerTests {
 	@Test
 	void planNamesTheBackupsAndWhatThoseOfOneServerDoNotSurvive() {
 		Plan plan = plan(server(1, ""));
-		assertThat(plan.describe(plan.first()).getLast()).startsWith("back up the cluster to /srv/backups each hour");
+		assertThat(plan.describe(plan.first()).getLast())
+			.startsWith("back up the cluster to /var/lib/dockermod-backups each hour");
 		assertThat(plan.backups().explain()).get().asString().contains("do not survive the loss of that server");
 	}
 

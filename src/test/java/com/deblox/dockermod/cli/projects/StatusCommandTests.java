@@ -66,11 +66,13 @@ class StatusCommandTests {
 	@Test
 	void statusSaysWhatTheDeathOfAHostWouldCost() {
 		String partial = "\"partial\": \"" + Instant.now().minus(Duration.ofMinutes(200)) + "\"";
-		String both = partial + ", \"completed\": \"" + Instant.now().minus(Duration.ofMinutes(860)) + "\"";
+		String onlyThere = partial + ", \"completed\": \"" + Instant.now().minus(Duration.ofMinutes(860)) + "\"";
+		String both = onlyThere + ", \"survives\": \"" + Instant.now().minus(Duration.ofMinutes(980)) + "\"";
+		assertThat(statusWith(onlyThere)).contains("At risk: all data, if");
 		assertThat(statusWith("")).contains("At risk: all data, if").doesNotContain("Hourly:");
 		assertThat(statusWith(partial)).contains("Backup:  none", "At risk: all data that needs a stop");
 		assertThat(statusWith(both)).contains("Backup:  14 h ago",
-				"Hourly:  3 h ago, without the data that needs a stop", "At risk: at most the writes of the last 14 h");
+				"Hourly:  3 h ago, without the data that needs a stop", "At risk: at most the writes of the last 16 h");
 		this.node.json("/cluster/problems", "{\"problems\": [{\"project\": \"shop\", \"kind\": \"backup-at-risk\"}]}");
 		assertThat(statusWith(both)).contains("At risk: all data on the host that has its only backups");
 	}

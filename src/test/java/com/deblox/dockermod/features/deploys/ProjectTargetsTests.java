@@ -101,7 +101,7 @@ class ProjectTargetsTests {
 		this.scene.deployJob(OF_ANN, false);
 		this.scene.container("web", OWN, "c");
 		LastBackups backups = mock();
-		LastBackups.Last last = new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null);
+		LastBackups.Last last = new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null, null);
 		given(backups.of(OF_ANN)).willReturn(last);
 		ProjectList list = new ProjectList(
 				new RecordsHome(this.scene.directory, this.scene, this.scene.index, mock(), this.scene.nodes),

@@ -133,6 +133,42 @@ class HourlyRecoveryLabTests extends AbstractDeadHostLabTests {
 		removeFormerData();
 	}
 
+	@Test
+	@Tag("release-outages")
+	void recoveryTakesTheRowsFromAfterTheLastUploadWasDeleted() throws IOException {
+		deploy(node1, "spool", "node3",
+				TWO_SERVICES.replace("['cache:/d']", "['cache:/d'], labels: {dockermod.backup: live}"));
+		List.of("spool-db-1", "spool-cache-1").forEach((name) -> sh(name, "echo first >/d/rows"));
+		run(0, "backups run --hourly");
+		sh("spool-cache-1", "rm /d/rows");
+		sh("spool-db-1", "echo second >/d/rows");
+		assertThat(run(4, "backups run --hourly")).contains("spool_cache on node3 has vanished");
+		lose("kill-host");
+		assertThat(run(4, "nodes recover node3 --successor node2 --yes")).contains("spool_cache on node3 has vanished");
+		assertThat(sh("spool-db-1", "cat /d/rows")).isEqualTo("second");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void databaseThatHasInitialisedItselfAnewIsNoCompleteBackup() throws IOException {
+		MoveLab.onDaemon("node2", "load --quiet --input", lab.standIns("postgres"));
+		DeployLab ledger = deploy(node1, "ledger", "node2", """
+				services:
+				  db:
+				    image: %s
+				    environment: {POSTGRES_PASSWORD: test}
+				    volumes: ['data:/var/lib/postgresql/data']
+				    healthcheck: {test: pg_isready -h 127.0.0.1, interval: 1s, start_period: 3m}
+				volumes: {data: {}}
+				""".formatted(POSTGRES));
+		run(0, "backups run --hourly");
+		run(0, "backups run --hourly");
+		DeployLab.docker("stop", "ledger-db-1");
+		MoveLab.onDaemon("node2", "run --rm -v ledger_data:/d busybox sh -c", "rm -r /d/*");
+		ledger.deploy("--from-checkout", "--pull", "never");
+		assertThat(run(4, "backups run --hourly")).contains("ledger_data on node2 has vanished", "initialised anew");
+	}
+
 	/** A purge keeps the volumes from before a restore. */
 	private static void removeFormerData() {
 		MoveLab.clear();

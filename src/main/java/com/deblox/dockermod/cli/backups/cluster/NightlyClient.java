@@ -205,6 +205,9 @@ public final class NightlyClient {
 	private void reportHost(@Nullable Storage storage, ObjectNode fields) {
 		if (storage != null) {
 			fields.put("live", storage.settings().has(NightlySettings.LIVE));
+			storage.findFolder()
+				.filter((folder) -> node().address().isLocal())
+				.ifPresent((folder) -> fields.put("folder", folder));
 			// a machine outside the cluster can make the backups, too
 			fields.put("storage", storage.findNode(node().address().isLocal() ? host() : "",
 					() -> node().get(DockerPath.of("cluster", "nodes")).path("nodes")));

@@ -131,6 +131,12 @@ public final class HostRecovery {
 				+ (this.client.objects().ingressHosts().equals(List.of(this.host)) ? ", and serve the domains." : "."));
 		RecoveryTable table = new RecoveryTable();
 		seriesFor(table).preview(this.plan.backups());
+		// a project that has a home finds its hosts only in its deploy
+		this.plan.restores().forEach((backup, part) -> {
+			if (part.is("hasHome")) {
+				table.setHost(backup.subject(), Listing.NONE);
+			}
+		});
 		this.plan.homeless()
 			.forEach((one) -> this.succession.findObstacle(one, this.successor)
 				.ifPresent((obstacle) -> note(table, one.backup().subject(), Result.WOULD_FAIL, obstacle)));

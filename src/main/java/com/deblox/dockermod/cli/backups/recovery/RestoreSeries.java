@@ -45,7 +45,7 @@ record RestoreSeries(NightlyClient client, NightlyLease lease, BackupOutput outp
 	}
 
 	private static Result expectedResultOf(StoredBackup backup) {
-		if (!new PartialBackup(backup).lacking().isEmpty()) {
+		if (backup.isEmptied() || !new PartialBackup(backup).lacking().isEmpty()) {
 			return Result.PLANNED_INCOMPLETE;
 		}
 		return (lacksContainers(backup) && !new BackupContents(backup).wasStopped()) ? Result.PLANNED_DATA
@@ -122,7 +122,9 @@ record RestoreSeries(NightlyClient client, NightlyLease lease, BackupOutput outp
 		}
 		else {
 			note(backup, Result.INCOMPLETE,
-					notes + "\nOnce you have fixed it by hand, add " + RecoveryPlan.skipOption(backup.subject()));
+					notes + (result.started() ? "\nIt runs without that. If you can do without it, or have"
+							: "\nOnce you have") + " fixed it by hand, add "
+							+ RecoveryPlan.skipOption(backup.subject()));
 		}
 		if (!result.host().isEmpty()) {
 			this.table.setHost(backup.subject(), result.host());

@@ -59,10 +59,10 @@ public final class Expiry {
 		return sorted.collect(Collectors.toMap(StoredBackup::file, (one) -> one, (older, newer) -> newer)).values();
 	}
 
-	/** Returns the backups from which others take their deferred data. */
+	/** Returns the backups that have the deferred or the deleted data of others. */
 	static Set<StoredBackup> bases(List<StoredBackup> backups) {
 		return backups.stream()
-			.filter(StoredBackup::isPartial)
+			.filter(StoredBackup::counts)
 			.flatMap((one) -> one.findBase(backups).stream())
 			.collect(Collectors.toSet());
 	}

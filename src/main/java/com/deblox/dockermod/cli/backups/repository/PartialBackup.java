@@ -61,7 +61,7 @@ public record PartialBackup(StoredBackup backup) {
 			.toList();
 	}
 
-	/** Says of which time the deferred data is, or returns an empty string. */
+	/** Says of which time the deferred or deleted data is, or returns an empty string. */
 	public String describe() {
 		List<String> lacking = lacking();
 		List<String> older = this.backup.deferred().stream().filter((source) -> !lacking.contains(source)).toList();
@@ -69,7 +69,11 @@ public record PartialBackup(StoredBackup backup) {
 				: "The data of " + String.join(", ", older) + " is from " + this.backup.value(BASE_TIME)
 						+ ", because its copy needs a stop.")
 				+ (lacking.isEmpty() ? ""
-						: " No backup has " + String.join(", ", lacking) + ", which is saved only at night."))
+						: " No backup has " + String.join(", ", lacking) + ", which is saved only at night.")
+				+ (this.backup.isEmptied() ? base()
+					.map((id) -> " All files of a volume or a folder were deleted after the backup from "
+							+ this.backup.value(BASE_TIME) + ", which still has them.")
+					.orElse("") : ""))
 			.strip();
 	}
 

@@ -31,6 +31,18 @@ public record Storage(NightlySettings settings) {
 	private static final Pattern MOUNTED = Pattern
 		.compile("nfs\\d?|cifs|smb3|ceph|lustre|fuse\\.(sshfs|glusterfs|ceph-fuse|rclone|s3fs|gcsfuse|juicefs)");
 
+	/** Returns the path of a folder without its links, as Docker mounts it. */
+	public Optional<String> findFolder() {
+		return this.settings.localFolder().map((folder) -> {
+			try {
+				return folder.toRealPath().toString();
+			}
+			catch (IOException ex) {
+				return folder.toString();
+			}
+		});
+	}
+
 	public boolean isOnOwnDisk() {
 		Optional<Path> folder = this.settings.localFolder();
 		try {

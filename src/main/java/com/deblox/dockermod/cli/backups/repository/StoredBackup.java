@@ -49,6 +49,12 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 	 */
 	public static final String PARTIAL = "partial";
 
+	/**
+	 * Marks an incomplete backup whose only fault is that the files of a mount were
+	 * deleted. It has what the project last ran on, so a recovery takes it.
+	 */
+	public static final String EMPTIED = "emptied";
+
 	/** Names a volume or a path that a backup leaves to the last complete one. */
 	public static final String DEFERRED = "deferred";
 
@@ -146,18 +152,29 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 		return this.tags.contains(PARTIAL) && this.tags.contains(INCOMPLETE);
 	}
 
-	/** Whether a restore chooses it by its time. */
-	public boolean counts() {
+	public boolean isEmptied() {
+		return this.tags.contains(EMPTIED) && this.tags.contains(INCOMPLETE);
+	}
+
+	/** Whether its restore lacks nothing, with the deferred data of another backup. */
+	public boolean isWhole() {
 		return isComplete() || isPartial();
+	}
+
+	/** Whether a recovery chooses it by its time. */
+	public boolean counts() {
+		return isWhole() || isEmptied();
 	}
 
 	public List<String> deferred() {
 		return values(DEFERRED);
 	}
 
-	/** Finds the backup from which a restore takes the deferred data. */
+	/**
+	 * Finds the backup with the deferred data, or with the files that were deleted since.
+	 */
 	public Optional<StoredBackup> findBase(List<StoredBackup> backups) {
-		return deferred().isEmpty() ? Optional.empty()
+		return (deferred().isEmpty() && !isEmptied()) ? Optional.empty()
 				: backups.stream()
 					.filter((one) -> one.isComplete() && one.file.equals(this.file) && one.time.isBefore(this.time))
 					.max(Comparator.comparing(StoredBackup::time));
@@ -260,7 +277,7 @@ public record StoredBackup(String id, Instant time, String file, List<String> ta
 		}
 		double limit = limitOf(at, clock);
 		return backups.stream()
-			.filter((one) -> one.subject().equals(subject()) && !one.counts() && one.time().isAfter(this.time)
+			.filter((one) -> one.subject().equals(subject()) && !one.isWhole() && one.time().isAfter(this.time)
 					&& (double) one.time().getEpochSecond() <= limit)
 			.max(Comparator.comparing((StoredBackup one) -> !one.isReplaced()).thenComparing(StoredBackup::time))
 			.map((one) -> "The backup of " + subject().fullName() + " from " + shownTime()

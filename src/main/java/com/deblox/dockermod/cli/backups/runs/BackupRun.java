@@ -163,7 +163,7 @@ public abstract class BackupRun implements BackupSeries.Destination {
 			// a snapshot from a clock that was wrong must not end all later backups
 			Instant until = this.clock.instant().plus(window());
 			this.recent = this.before.stream()
-				.filter((one) -> one.counts() && one.time().isAfter(since) && one.time().isBefore(until))
+				.filter((one) -> one.isWhole() && one.time().isAfter(since) && one.time().isBefore(until))
 				.filter((one) -> trustsOthers && accepts(one) && !snapshots.hasFenceAfter(one, until))
 				.toList();
 			if (maySkip && this.recent.stream().anyMatch((one) -> one.tags().contains(StoredBackup.ALL))) {

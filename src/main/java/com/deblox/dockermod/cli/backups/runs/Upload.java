@@ -105,7 +105,7 @@ final class Upload implements BackupDownload.Store {
 		}
 		catch (IOException ex) {
 			this.lacksRoom = this.repository.disks().areTight();
-			throw ex;
+			throw new IOException("On " + this.side.node() + ": " + ex.getMessage(), ex);
 		}
 	}
 
@@ -130,6 +130,9 @@ final class Upload implements BackupDownload.Store {
 		tags.add((archive.errors().isEmpty() && !isPartial) ? StoredBackup.COMPLETE : StoredBackup.INCOMPLETE);
 		if (archive.errors().isEmpty() && isPartial) {
 			tags.add(StoredBackup.PARTIAL);
+		}
+		if (!archive.errors().isEmpty() && manifest.emptied().containsAll(archive.errors())) {
+			tags.add(StoredBackup.EMPTIED);
 		}
 		manifest.deferred().forEach((source) -> tags.add(StoredBackup.tag(StoredBackup.DEFERRED, source)));
 		tags.add(StoredBackup.tag("seconds", Math.max(0, this.began.until(this.clock.instant()).toSeconds())));

@@ -60,8 +60,8 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 
 	public static void checkLocation(String location) {
 		if (NightlySettings.naming(location).localFolder().isPresent() && !location.matches("(local:)?/.*")) {
-			throw new CommandException(ExitStatus.USAGE,
-					"The folder " + location + " would lie on the servers: write its whole path, as in /srv/backups");
+			throw new CommandException(ExitStatus.USAGE, "The folder " + location
+					+ " would lie on the servers: write its whole path, as in /var/lib/dockermod-backups");
 		}
 	}
 
@@ -115,7 +115,7 @@ public record ServersSetup(BackupServers servers, @Nullable String named, UnaryO
 			throw new CommandException(ExitStatus.USAGE,
 					(locations.isEmpty() ? "No server that this command reaches has a repository"
 							: "The servers have different repositories")
-							+ ": name one, as in 'dockermod backups setup /srv/backups'");
+							+ ": name one, as in 'dockermod backups setup /var/lib/dockermod-backups'");
 		}
 		return locations.getFirst();
 	}

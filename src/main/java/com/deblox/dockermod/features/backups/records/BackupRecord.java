@@ -157,10 +157,11 @@ public record BackupRecord(BackupSubject subject, long changed, long completed, 
 	 * if an older node has written the record
 	 * @param live whether its nights stop no container, or {@code null} until a command
 	 * has told that
+	 * @param folder the real path of its repository, if that is a folder
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	public record Setup(String storage, long since, long hour, String error, Map<String, Long> saved,
-			@Nullable String daemon, @Nullable Boolean live) {
+			@Nullable String daemon, @Nullable Boolean live, @Nullable String folder) {
 
 		public Setup {
 			error = shortened(error);

@@ -166,6 +166,14 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 					.anyMatch((one) -> one == null || !Boolean.TRUE.equals(one.live())));
 	}
 
+	/** Returns the paths of restic's own files in the folder that a host backs up to. */
+	public Stream<String> repositoryOn(NodeName host) {
+		return Stream.ofNullable(get(new BackupSubject("host", host.value(), "", "")).setup())
+			.flatMap((setup) -> Stream.ofNullable(setup.folder()))
+			.flatMap((folder) -> Stream.of("config", "data", "index", "keys", "locks", "snapshots")
+				.map((name) -> folder + "/" + name));
+	}
+
 	List<BackupRecord> withMounts() {
 		return this.map.copy().all().values().stream().filter((last) -> last.mounts() != null).toList();
 	}
@@ -290,7 +298,8 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.map((last) -> new Last((last.completed() > 0) ? Instant.ofEpochMilli(last.completed()).toString() : null,
 					last.error().isEmpty() ? null : Instant.ofEpochMilli(last.changed()).toString(),
 					last.error().isEmpty() ? null : last.error(),
-					(last.restore() != null) ? show(last.restore()) : null, partialAfter(last)))
+					(last.restore() != null) ? show(last.restore()) : null, partialAfter(last),
+					findSurvivor(last, project)))
 			.orElse(null);
 	}
 
@@ -303,6 +312,21 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			.max(Comparator.naturalOrder())
 			.map((time) -> Instant.ofEpochMilli(time).toString())
 			.orElse(null);
+	}
+
+	/** A backup on the host of the data is lost together with that. */
+	private @Nullable String findSurvivor(BackupRecord last, ProjectId project) {
+		List<BackupRecord.Setup> setups = setups().stream()
+			.map((host) -> Objects.requireNonNull(host.setup()))
+			.toList();
+		long time = Stream.concat(Stream.of(project.node()), this.subjects.hostsWithData(last.subject()))
+			.mapToLong((host) -> setups.stream()
+				.filter((setup) -> !setup.storage().equals(host))
+				.mapToLong((setup) -> setup.saved().getOrDefault(last.subject().key(), 0L))
+				.max()
+				.orElse(setups.isEmpty() ? last.completed() : 0))
+			.reduce(last.completed(), Math::min);
+		return (time > 0) ? Instant.ofEpochMilli(time).toString() : null;
 	}
 
 	private static LastRestore show(BackupRecord.Restore last) {
@@ -328,7 +352,9 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 			return Stream.empty();
 		}
 		BackupSubject subject = last.subject();
-		String reason = vanished.isEmpty() ? describe(last) + ": fix the error, and repeat 'dockermod backups create'"
+		String reason = vanished.isEmpty()
+				? describe(last) + ": fix the error, and repeat 'dockermod backups "
+						+ (setups().isEmpty() ? "create'" : "run'")
 				: "the data in " + String.join(", ", vanished) + " has vanished, and " + describe(last) + ": "
 						+ MountMemory.remedy(subject);
 		return this.subjects.find(subject)

@@ -165,6 +165,12 @@ public record BackupSubjects(Cluster cluster, ContainerIndex containers, Resourc
 					.anyMatch((volume) -> volume.node().equals(host));
 	}
 
+	Stream<String> hostsWithData(BackupSubject project) {
+		return find(project).stream()
+			.flatMap((found) -> registeredNodes().stream().map(Node::name).filter((host) -> hasDataOn(found, host)))
+			.map(NodeName::value);
+	}
+
 	/** Finds a subject again, unless it is gone. */
 	Optional<Found> find(BackupSubject subject) {
 		return (subject.kind().equals(MoveOrder.PROJECT) ? subjectsOf(this.directory.find(subject.project()))

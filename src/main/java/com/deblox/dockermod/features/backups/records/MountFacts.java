@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.backups.records;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -19,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  * numbers the devices anew
  * @param birth when the folder of a volume or of a database was created
  * @param created the same as Docker says it of a volume, for file systems without a birth
+ * @param servers the id of each database server in it
  * @param vanished whether this data was gone when a backup last looked
  */
 public record MountFacts(String source, List<String> places, boolean database, boolean hasFiles, String fileSystem,
-		String birth, String created, boolean vanished) {
+		String birth, String created, List<String> servers, boolean vanished) {
+
+	public MountFacts {
+		servers = Objects.requireNonNullElse(servers, List.of());
+	}
 
 	/** Names a path in a service, or in a container outside projects. */
 	public static String place(String service, String path) {
@@ -62,6 +68,15 @@ public record MountFacts(String source, List<String> places, boolean database, b
 			.or(() -> now.hasFiles ? Optional.empty() : Optional.of("it has no files any more"));
 	}
 
+	/**
+	 * Whether a loss is only that somebody has deleted the files, as people do with
+	 * uploads, and programs with a spool.
+	 */
+	boolean isOnlyEmptied(List<MountFacts> all) {
+		MountFacts now = findIn(all);
+		return !this.database && now != null && !now.database && explainOtherStorage(now).isEmpty();
+	}
+
 	private @Nullable MountFacts findIn(List<MountFacts> all) {
 		return all.stream().filter((one) -> one.source.equals(this.source)).findFirst().orElse(null);
 	}
@@ -69,6 +84,10 @@ public record MountFacts(String source, List<String> places, boolean database, b
 	private Optional<String> explainOtherStorage(MountFacts now) {
 		if (differ(this.fileSystem, now.fileSystem)) {
 			return Optional.of("it lies on another file system, as after a boot without its disk");
+		}
+		// one of several servers in a mount can be stopped, or new
+		if (!now.servers.containsAll(this.servers) && !this.servers.containsAll(now.servers)) {
+			return Optional.of("its database was initialised anew");
 		}
 		boolean isNew = (this.birth.isEmpty() || now.birth.isEmpty()) ? differ(this.created, now.created)
 				: differ(this.birth, now.birth);
@@ -88,19 +107,26 @@ public record MountFacts(String source, List<String> places, boolean database, b
 		MountFacts now = findIn(all);
 		return new MountFacts(this.source, this.places, this.database,
 				this.hasFiles && (now == null || explainOtherStorage(now).isPresent()), this.fileSystem, this.birth,
-				this.created, true);
+				this.created, this.servers, true);
+	}
+
+	/** A backup does not look for the ids of servers that are stopped. */
+	MountFacts after(List<MountFacts> before) {
+		MountFacts former = findIn(before);
+		return (former == null || !this.servers.isEmpty()) ? this : new MountFacts(this.source, this.places,
+				this.database, this.hasFiles, this.fileSystem, this.birth, this.created, former.servers, this.vanished);
 	}
 
 	/** Returns what holds for a copy on another host. A loss stays one. */
 	MountFacts ofCopy() {
-		return this.vanished ? this
-				: new MountFacts(this.source, this.places, this.database, this.hasFiles, "", "", "", false);
+		return this.vanished ? this : new MountFacts(this.source, this.places, this.database, this.hasFiles, "", "", "",
+				this.servers, false);
 	}
 
 	/** Returns what still holds after a restore has put this data back. */
 	MountFacts afterRollback() {
 		return this.vanished ? this : new MountFacts(this.source, this.places, this.database, this.hasFiles,
-				this.fileSystem, this.source.startsWith("/") ? "" : this.birth, "", false);
+				this.fileSystem, this.source.startsWith("/") ? "" : this.birth, "", this.servers, false);
 	}
 
 }

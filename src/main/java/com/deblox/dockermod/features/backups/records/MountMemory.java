@@ -46,19 +46,19 @@ public record MountMemory(BackupRecords records, Clock clock) implements Project
 	 * @param left the places that a label leaves out
 	 * @return an error for each volume and folder whose data has vanished
 	 */
-	public List<String> compare(BackupSubject subject, NodeName host, List<MountFacts> found, List<String> left) {
+	public List<Loss> compare(BackupSubject subject, NodeName host, List<MountFacts> found, List<String> left) {
 		BackupSubject key = new BackupSubject(KIND + subject.kind(), subject.name(), subject.owner(), host.value());
-		List<String> errors = new ArrayList<>();
+		List<Loss> errors = new ArrayList<>();
 		change(key, (before) -> {
 			Set<String> known = before.stream().map(MountFacts::source).collect(Collectors.toSet());
-			List<MountFacts> next = new ArrayList<>(found);
+			List<MountFacts> next = new ArrayList<>(found.stream().map((one) -> one.after(before)).toList());
 			for (MountFacts former : before) {
 				Predicate<MountFacts> isHeir = (one) -> one.source().equals(former.source())
 						|| (!known.contains(one.source()) && one.sharesPlaceWith(former));
 				Optional<String> loss = former.explainLoss(found, known);
 				if (loss.isPresent()) {
-					errors.add("The data in " + former.source() + " on " + host + " has vanished, because " + loss.get()
-							+ ": " + remedy(subject) + ".");
+					errors.add(new Loss("The data in " + former.source() + " on " + host + " has vanished, because "
+							+ loss.get() + ": " + remedy(subject) + ".", former.isOnlyEmptied(found)));
 					next.removeIf(isHeir);
 					next.add(former.asVanished(found));
 				}
@@ -228,6 +228,14 @@ public record MountMemory(BackupRecords records, Clock clock) implements Project
 
 	private static List<MountFacts> factsOf(BackupRecord last) {
 		return Objects.requireNonNullElse(last.mounts(), List.of());
+	}
+
+	/**
+	 * The error about one volume or folder.
+	 *
+	 * @param isOnlyEmptied whether the backup still has what the project runs on
+	 */
+	public record Loss(String error, boolean isOnlyEmptied) {
 	}
 
 }

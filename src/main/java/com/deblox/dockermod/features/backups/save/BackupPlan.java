@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups.save;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,11 +71,15 @@ public record BackupPlan(MoveSelection selection, List<MovedFolder> folders, Fol
 		List<String> unsaved, List<String> notes) {
 
 	static BackupPlan of(DataHost self, MoveOrder order, Projects projects, ProjectCatalog files,
-			ProjectDirectory directory, Fallbacks fallbacks) {
+			ProjectDirectory directory, Fallbacks fallbacks, List<String> repository) {
 		List<String> errors = new ArrayList<>();
 		MoveSelection all = MoveSelection.ofBackup(self, order).checkFound(self, directory);
+		Map<String, String> foreign = new HashMap<>(new ForeignDatabases(all, self).find());
+		// a copy would grow with each backup, and its restore would take the later ones
+		// away
+		repository.forEach((path) -> foreign.put(path, "it belongs to the repository of the backups"));
 		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> BackupLabels.read(Labels.BACKUP_LEAVE, one, self),
-				new ForeignDatabases(all, self).find(), errors::add);
+				foreign, errors::add);
 		MoveSelection selection = left.rest();
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		choice.keep(() -> files.pathsOf(order.name()));

@@ -14,6 +14,7 @@ import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.features.backups.databases.Fallbacks;
 import com.deblox.dockermod.features.backups.images.BackupImages;
+import com.deblox.dockermod.features.backups.records.BackupRecords;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -22,11 +23,13 @@ import com.deblox.dockermod.features.moves.MoveOrder;
 
 /** Plans this host's part of a backup, and changes nothing. */
 public record BackupPlanner(DataHosts hosts, Projects projects, ProjectCatalog catalog, ProjectDirectory directory,
-		Holds holds, HoldScopes scopes, PlacementProperties placement, BackupImages images, Fallbacks fallbacks) {
+		Holds holds, HoldScopes scopes, PlacementProperties placement, BackupImages images, Fallbacks fallbacks,
+		BackupRecords records) {
 
 	public BackupPlan plan(MoveOrder order) {
-		return BackupPlan.of(this.hosts.self(RequestContext.ofNode()), order, this.projects, this.catalog,
-				this.directory, this.fallbacks);
+		DataHost self = this.hosts.self(RequestContext.ofNode());
+		return BackupPlan.of(self, order, this.projects, this.catalog, this.directory, this.fallbacks,
+				this.records.repositoryOn(self.name()).toList());
 	}
 
 	/**

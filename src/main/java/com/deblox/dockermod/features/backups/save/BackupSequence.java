@@ -77,9 +77,8 @@ public record BackupSequence(DataHosts hosts, ToolContainers tools, Holds holds,
 				dumps.failures().forEach(this.fallbacks::add);
 				BackupPlan rest = plan.after(dumps.failures());
 				BackupManifest manifest = manifestOf(rest, dumps, self);
-				manifest
-					.setErrors(Stream.concat(rest.errors().stream(), this.vanished.find(plan, helper, work).stream())
-						.toList());
+				manifest.setErrors(rest.errors());
+				this.vanished.report(plan, helper, work, manifest);
 				return files.start(rest, manifest, output);
 			}, (checks) -> {
 				downtime.close();

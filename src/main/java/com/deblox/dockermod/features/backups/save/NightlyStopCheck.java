@@ -35,6 +35,11 @@ public record NightlyStopCheck(BackupRecords records) implements FeatureCheck {
 	}
 
 	@Override
+	public boolean checksRestores() {
+		return false;
+	}
+
+	@Override
 	public boolean checksPulledImages() {
 		return true;
 	}

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.base.archive.SavedMount;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -20,6 +21,8 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.backups.databases.DatabaseCopy;
+import com.deblox.dockermod.features.backups.databases.DumpPlan;
 import com.deblox.dockermod.features.backups.records.MountFacts;
 import com.deblox.dockermod.features.backups.records.MountMemory;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -38,24 +41,49 @@ import com.deblox.dockermod.features.moves.MoveSelection;
 public record VanishedData(MountMemory memory) implements FeatureCheck {
 
 	/**
-	 * Returns an error for each mount whose data the backup would not have.
+	 * Adds an error to a manifest for each mount whose data the backup would not have.
 	 * @param helper has the mounts of the plan
 	 */
-	List<String> find(BackupPlan plan, HelperContainer helper, String work) {
+	void report(BackupPlan plan, HelperContainer helper, String work, BackupManifest manifest) {
 		MoveSelection selection = plan.selection();
 		Map<String, String> trees = treesOf(plan);
 		Map<String, MountOrigin> origins = MountOrigin.readAll(helper, trees.keySet());
+		Map<String, String> servers = readServers(plan, helper);
 		List<MountFacts> found = new ArrayList<>();
 		trees.forEach((tree, source) -> Optional.ofNullable(origins.get(tree))
-			.ifPresent((origin) -> found.add(describe(plan, tree, source, origin))));
+			.ifPresent((origin) -> found.add(describe(plan, tree, source, origin, servers))));
 		BackupSubject subject = new BackupSubject(selection.order().kind(), selection.order().name(),
 				selection.isProject() ? selection.owner() : "", "");
 		List<String> left = placesOf(
 				plan.reports().stream().filter((one) -> SavedMount.LEFT_BY_LABEL.equals(one.reason())));
-		return Stream
-			.concat(this.memory.compare(subject, helper.host().name(), found, left).stream(),
-					new HiddenMounts(helper.host(), work).find(plan, origins).stream())
+		List<String> errors = new ArrayList<>(manifest.errors());
+		for (MountMemory.Loss loss : this.memory.compare(subject, helper.host().name(), found, left)) {
+			errors.add(loss.error());
+			if (loss.isOnlyEmptied()) {
+				manifest.addEmptied(loss.error());
+			}
+		}
+		errors.addAll(new HiddenMounts(helper.host(), work).find(plan, origins));
+		manifest.setErrors(errors);
+	}
+
+	/** Returns the id of each database server, by the tree of its data directory. */
+	private static Map<String, String> readServers(BackupPlan plan, HelperContainer helper) {
+		List<String> trees = Stream
+			.concat(plan.copies().stream().map(DatabaseCopy::place),
+					plan.dumps().stream().flatMap((dump) -> dump.replaced().stream()))
+			.map(DumpPlan.Replaced::tree)
+			.distinct()
 			.toList();
+		String[] ids = trees.isEmpty() ? new String[0] : helper.open(trees, "servers").text().split("\0", -1);
+		Map<String, String> servers = new TreeMap<>();
+		// the last piece is empty, or cut off
+		for (int i = 0; i < Math.min(trees.size(), ids.length - 1); i++) {
+			if (!ids[i].isEmpty()) {
+				servers.put(trees.get(i), ids[i]);
+			}
+		}
+		return servers;
 	}
 
 	/** Returns the volume or the path of each tree that can have the data of services. */
@@ -76,7 +104,8 @@ public record VanishedData(MountMemory memory) implements FeatureCheck {
 	}
 
 	/** A checkout or a release can create any other folder anew, with all its files. */
-	private static MountFacts describe(BackupPlan plan, String tree, String source, MountOrigin origin) {
+	private static MountFacts describe(BackupPlan plan, String tree, String source, MountOrigin origin,
+			Map<String, String> servers) {
 		List<MountReport> mounts = plan.reports().stream().filter((one) -> tree.equals(one.copy())).toList();
 		boolean isDatabase = mounts.stream().anyMatch((one) -> one.database() != null || isDumped(one, plan));
 		boolean isFolder = source.startsWith("/");
@@ -88,7 +117,13 @@ public record VanishedData(MountMemory memory) implements FeatureCheck {
 		return new MountFacts(source, placesOf(mounts.stream()), isDatabase, origin.hasFiles(),
 				isFolder ? origin.fileSystem() : "",
 				(volume.isPresent() || (isFolder && isDatabase)) ? origin.birth() : "",
-				volume.map(VanishedData::creationOf).orElse(""), false);
+				volume.map(VanishedData::creationOf).orElse(""),
+				servers.entrySet()
+					.stream()
+					.filter((one) -> UnixPaths.isIn(one.getKey(), List.of(tree)))
+					.map(Map.Entry::getValue)
+					.toList(),
+				false);
 	}
 
 	private static List<String> placesOf(Stream<MountReport> mounts) {

@@ -26,7 +26,7 @@ public interface LastBackups {
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	public record Last(@Nullable String completed, @Nullable String failed, @Nullable String error,
-			@Nullable LastRestore restore, @Nullable String partial) {
+			@Nullable LastRestore restore, @Nullable String partial, @Nullable String survives) {
 	}
 
 	/**

@@ -70,8 +70,9 @@ class BackupRecordsTests {
 		add("shop", "a", "a", "shop_data");
 		recordsAt(0).note(SHOP, "");
 		recordsAt(1).note(SHOP, "the disk is full");
-		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b"))).isEqualTo(
-				new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full", null, null));
+		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b")))
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full", null,
+					null, "2030-01-01T00:00:00Z"));
 		assertThat(recordsAt(2).of(new ProjectId("shop", "ann", "a"))).isNull();
 		assertThat(recordsAt(2).problems()).extracting(Problem::output).containsExactly("the disk is full");
 		recordsAt(2).note(SHOP, "");
@@ -87,11 +88,25 @@ class BackupRecordsTests {
 			.containsExactly("In the hourly backup: the dump has failed");
 		recordsAt(2).notePartial(SHOP, "");
 		assertThat(recordsAt(2).of(new ProjectId("shop", "", "a")))
-			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null));
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null, "2030-01-01T00:00:00Z"));
 		recordsAt(3).note(SHOP, "the night has failed");
 		recordsAt(4).notePartial(SHOP, "the dump has failed");
 		recordsAt(5).notePartial(SHOP, "");
 		assertThat(recordsAt(5).problems()).extracting(Problem::output).containsExactly("the night has failed");
+	}
+
+	@Test
+	void backupOnTheHostOfTheDataDoesNotSurviveItAndItsRepositoryIsKnown() {
+		add("shop", "a", "a", "shop_data");
+		recordsAt(5).note(SHOP, "");
+		Map.of("a", "2030-01-01T05:00:00Z", "b", "2030-01-01T01:00:00Z")
+			.forEach((host, time) -> recordsAt(5).write(new BackupSubject("host", host, "", ""),
+					(last) -> BackupRecord.ofSetup(last.subject(), 0, new BackupRecord.Setup(host, 0, 0, "",
+							Map.of("project//shop/", Instant.parse(time).toEpochMilli()), null, null, "/of-" + host))));
+		assertThat(recordsAt(5).of(new ProjectId("shop", "", "a"))).extracting(LastBackups.Last::survives)
+			.isEqualTo("2030-01-01T01:00:00Z");
+		assertThat(recordsAt(5).repositoryOn(new NodeName("b"))).contains("/of-b/data")
+			.allMatch((path) -> path.startsWith("/of-b/"));
 	}
 
 	@Test
@@ -100,14 +115,15 @@ class BackupRecordsTests {
 		ProjectId shop = new ProjectId("shop", "", "a");
 		recordsAt(0).notePartial(SHOP, "");
 		BackupRecord.Setup setup = new BackupRecord.Setup("", 0, 0, "",
-				Map.of("partial/project//shop/", Instant.parse("2030-01-01T01:00:00Z").toEpochMilli()), null, null);
+				Map.of("partial/project//shop/", Instant.parse("2030-01-01T01:00:00Z").toEpochMilli()), null, null,
+				null);
 		recordsAt(1).write(new BackupSubject("host", "a", "", ""),
 				(last) -> BackupRecord.ofSetup(last.subject(), 0, setup));
 		assertThat(recordsAt(1).of(shop))
-			.isEqualTo(new LastBackups.Last(null, null, null, null, "2030-01-01T01:00:00Z"));
+			.isEqualTo(new LastBackups.Last(null, null, null, null, "2030-01-01T01:00:00Z", null));
 		recordsAt(2).note(SHOP, "");
 		assertThat(recordsAt(2).of(shop))
-			.isEqualTo(new LastBackups.Last("2030-01-01T02:00:00Z", null, null, null, null));
+			.isEqualTo(new LastBackups.Last("2030-01-01T02:00:00Z", null, null, null, null, null));
 	}
 
 	@Test
@@ -162,7 +178,7 @@ class BackupRecordsTests {
 				Map.of(Labels.PROJECT, "shop", Caller.OWNER, "ann"), 1, List.of()));
 		recordsAt(0).note(SHOP, "");
 		assertThat(recordsAt(0).of(new ProjectId("shop", "ann", "a")))
-			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null));
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", null, null, null, null, "2030-01-01T00:00:00Z"));
 	}
 
 	@Test

@@ -163,6 +163,14 @@ class MountMemoryTests {
 	}
 
 	@Test
+	void databaseThatIsInitialisedAnewInItsOwnVolumeHasVanished() {
+		assertThat(backUp(A, "data files - 1 - first")).isEmpty();
+		assertThat(backUp(A, "data files - 1 -")).as("while it is stopped").isEmpty();
+		assertThat(backUp(A, "data files - 1 - second")).contains("initialised anew");
+		assertThat(backUp(A, "data files - 1 - first third")).isEmpty();
+	}
+
+	@Test
 	void factsThatNeverChangeDoNotExpire() {
 		backUp(A, OLD);
 		for (int days = 60; days < 400; days += 60) {
@@ -176,7 +184,10 @@ class MountMemoryTests {
 
 	private String backUp(NodeName host, String... mounts) {
 		String error = String.join(" ",
-				this.memory.compare(SHOP, host, Stream.of(mounts).map(MountMemoryTests::parse).toList(), List.of()));
+				this.memory.compare(SHOP, host, Stream.of(mounts).map(MountMemoryTests::parse).toList(), List.of())
+					.stream()
+					.map(MountMemory.Loss::error)
+					.toList());
 		this.records.note(ORDER, error);
 		return error;
 	}
@@ -184,7 +195,7 @@ class MountMemoryTests {
 	private static MountFacts parse(String mount) {
 		String[] words = mount.replace("-", "").replace("ID", "a".repeat(63)).split(" ", -1);
 		return new MountFacts(words[0], List.of(words[0].endsWith("up") ? "web:/uploads" : "db:/data"), true,
-				words[1].equals("files"), words[2], words[3], words[4], false);
+				words[1].equals("files"), words[2], words[3], words[4], List.of(words).subList(5, words.length), false);
 	}
 
 }

@@ -46,8 +46,8 @@ class VanishedDataTests {
 				});
 		ArgumentCaptor<Predicate<MountFacts>> forgotten = ArgumentCaptor.captor();
 		then(memory).should().forget(eq(shop.projectName()), forgotten.capture());
-		assertThat(
-				forgotten.getValue().test(new MountFacts("data", List.of(place), false, true, "", "", "", hasVanished)))
+		assertThat(forgotten.getValue()
+			.test(new MountFacts("data", List.of(place), false, true, "", "", "", List.of(), hasVanished)))
 			.isEqualTo(isForgotten);
 	}
 
