@@ -155,6 +155,13 @@ join_cluster() {
   printf '%s\n' "$invitation" | dockermod cluster join "$@"
 }
 
+# set_webhook URL ARGUMENTS keeps the URL off the command line.
+set_webhook() {
+  url=$1
+  shift
+  printf '%s\n' "$url" | node webhook set "$@"
+}
+
 # A member keeps its limits.
 write_limits() {
   cd /etc/dockermod || return

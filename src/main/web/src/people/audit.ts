@@ -43,6 +43,8 @@ const NAMED: Record<string, string> = {
   'DELETE /cluster/backups/copy': 'backup remove-copy',
   'POST /cluster/rebalance': 'nodes rebalance',
   'POST /cluster/webhook/test': 'webhook test',
+  'PUT /cluster/receivers/{kind}': 'webhook set',
+  'DELETE /cluster/receivers/{kind}': 'webhook remove',
   'POST /auth': 'registry login',
   'POST /ui/session': 'sign in',
   'DELETE /ui/session': 'sign out',

@@ -39,6 +39,7 @@ import com.deblox.dockermod.cli.nodes.NodesCommand;
 import com.deblox.dockermod.cli.nodes.RebalanceCommand;
 import com.deblox.dockermod.cli.nodes.RecoverCommand;
 import com.deblox.dockermod.cli.nodes.UnregisterCommand;
+import com.deblox.dockermod.cli.nodes.WebhookCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
 import com.deblox.dockermod.cli.projects.GitCommand;
 import com.deblox.dockermod.cli.projects.HistoryCommand;
@@ -140,6 +141,8 @@ final class Subcommands {
 			Subcommand.member("cluster join", Trait.HOST_ONLY, Trait.CHANGE),
 			Subcommand.member("cluster leave", Trait.HOST_ONLY, Trait.CHANGE),
 			Subcommand.member("cluster remove", Trait.CHANGE), Subcommand.member("cluster restore", Trait.CHANGE),
+			Subcommand.of("webhook", "Send the problems to your chat", WebhookCommand::new),
+			Subcommand.member("webhook set", Trait.CHANGE), Subcommand.member("webhook remove", Trait.CHANGE),
 			Subcommand.of("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new));
 
 	private static final List<Subcommand> ACCESS = List.of(

@@ -127,7 +127,7 @@ class DryRunTests {
 					"token list", "registry", "registry list", "secret", "secret list", "secret export", "limits",
 					"audit", "git", "status", "history", "certificates", "certificates cluster-ca", "download",
 					"ingress", "domains", "domains grants", "domains logs", "certificates domains-ca", "help", "manual",
-					"completion", "version");
+					"completion", "version", "webhook", "webhook list");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {

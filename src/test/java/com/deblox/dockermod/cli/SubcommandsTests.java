@@ -114,6 +114,10 @@ class SubcommandsTests {
 			token:
 			update: change unless --check --dry-run
 			version:
+			webhook list:
+			webhook remove: change unless --dry-run
+			webhook set: change unless --dry-run
+			webhook:
 			""";
 
 	private final CommandLine root = new DockerModCommand(CliEnvironment.ofProcess()).commandLine();

@@ -48,7 +48,7 @@ class ImageLabTests extends LabTests {
 		this.image.tryOut("node3");
 		awaitHealthy("node3");
 		assertThat(this.image.nodes("node3")).contains("node3", " up ", ProgramVersion.current());
-		assertThat(this.image.exec("node3", "dockermod doctor")).startsWith("No problems found");
+		assertThat(this.image.exec("node3", "dockermod doctor")).contains("No problems found");
 		this.image.removeTried("node3");
 		this.image.makeSecrets();
 		List<LabNode> nodes = new ArrayList<>();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +45,7 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 			"image-tags", "compose-projects", "compose-deploys", "compose-runs", "holds", "snapshots",
 			"compose-secrets", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates",
 			"host", "newest-container", "cloned-containers", "other-hosts", "registry-logins", "ingress", "backups",
-			"kept-logs", "lost-parts", "names", "proxies", "docker-rules", "git");
+			"kept-logs", "lost-parts", "names", "proxies", "docker-rules", "git", "receivers");
 
 	/** The first releases do not work on the usual kinds of these hosts. */
 	private static final List<String> SPECIAL_HOSTS = List.of("node2", "node3");

@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli.install;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.findings.Finding;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.LoginContext;
 import com.deblox.dockermod.cli.connection.NodeAddress;
 import com.deblox.dockermod.cli.output.DoctorReport;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -53,14 +55,9 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 	}
 
 	/** Returns the exit status. */
-	int finish() {
+	int finish(@Nullable String webhook, @Nullable String heartbeat) {
 		if (this.plan.goal().preparesOnly()) {
-			say("The servers are ready. Next, run this with the context of the lost cluster. If its backups are in a folder, first copy that to "
-					+ first() + ".");
-			say(this.plan.steps()
-				.stream()
-				.map((step) -> step.facts() + "=" + step.networkInterface())
-				.collect(Collectors.joining(" --join ", "  dockermod --context NAME cluster restore --first ", "")));
+			sayHowToRestore();
 			return ExitStatus.SUCCESS;
 		}
 
@@ -77,6 +74,8 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 			failures.add(ex.getMessage()
 					+ "\nThe backups are not as planned. --backups names another repository, and --no-backups declines them.");
 		}
+		storeReceiver("the webhook", webhook, List.of("-")).ifPresent(failures::add);
+		storeReceiver("the heartbeat", heartbeat, List.of("--heartbeat", "-")).ifPresent(failures::add);
 		say("Trying the cluster, and running dockermod doctor …");
 		failures.addAll(servers.tryEach(this.command.environment()));
 		try {
@@ -105,11 +104,33 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 			say("Next, fix these errors, and check with '" + dockermod + " doctor'.");
 			return ExitStatus.PARTIAL;
 		}
-		sayWhatIsNext(dockermod, findings);
+		sayWhatIsNext(dockermod, findings, doctor.path("hints").findValuesAsString("check"));
 		return ExitStatus.SUCCESS;
 	}
 
-	private void sayWhatIsNext(String dockermod, List<Finding> findings) {
+	private void sayHowToRestore() {
+		say("The servers are ready. Next, run this with the context of the lost cluster. If its backups are in a folder, first copy that to "
+				+ first() + ".");
+		say(this.plan.steps()
+			.stream()
+			.map((step) -> step.facts() + "=" + step.networkInterface())
+			.collect(Collectors.joining(" --join ", "  dockermod --context NAME cluster restore --first ", "")));
+	}
+
+	/** Returns the failure. */
+	private Optional<String> storeReceiver(String what, @Nullable String url, List<String> arguments) {
+		try {
+			if (url != null) {
+				say(first().run("set " + what, List.of("set_webhook", url), arguments).strip());
+			}
+			return Optional.empty();
+		}
+		catch (CommandException ex) {
+			return Optional.of(ex.getMessage());
+		}
+	}
+
+	private void sayWhatIsNext(String dockermod, List<Finding> findings, List<String> hints) {
 		say("The cluster " + this.plan.cluster() + " is ready. Next, run this in the folder of a compose file:");
 		say("  " + dockermod + " deploy");
 		if (!this.plan.goal().ingress() && !this.plan.newcomers().isEmpty()) {
@@ -120,6 +141,10 @@ record Handover(Plan plan, Servers all, List<NodeAddress> addresses, Invocation 
 		if (this.plan.backups().action() == BackupChoice.Action.OFFER) {
 			say("No server makes backups. To begin, run:");
 			say("  " + dockermod + " backups setup " + (this.plan.backups().location() + " --try --hourly").strip());
+		}
+		if (hints.contains("webhook")) {
+			say("To hear of problems in your chat, run:");
+			say("  " + dockermod + " webhook set URL");
 		}
 		if (findings.stream().anyMatch((finding) -> finding.check().equals(ONE_BACKUP_HOST))) {
 			say("Only one of the servers that made backups is left. To have two again, run:");

@@ -3,8 +3,10 @@ package com.deblox.dockermod.cli.install;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -68,6 +70,14 @@ public final class InstallCommand implements Callable<Integer> {
 	@Option(names = "--no-backups", description = "Set up no backups, and tell the cluster that it needs none")
 	private boolean declinesBackups;
 
+	@Option(names = "--webhook", paramLabel = "URL",
+			description = "The webhook of your chat, which gets a test message and then each problem, as with 'webhook set'")
+	private @Nullable String webhook;
+
+	@Option(names = "--heartbeat", paramLabel = "URL",
+			description = "A dead man's switch, which the cluster then calls each minute")
+	private @Nullable String heartbeat;
+
 	@Option(names = "--prepare", description = "Create no cluster, so that 'cluster restore' can use the servers")
 	private boolean preparesOnly;
 
@@ -108,7 +118,7 @@ public final class InstallCommand implements Callable<Integer> {
 					+ (plan.steps().stream().anyMatch((step) -> step.facts().isMember() && step.file() != null)
 							? " To roll back, add --package OLD.deb --allow-downgrade." : "");
 			new Installation(plan, servers, command().out(), Server.PATIENCE).run();
-			return handover.finish();
+			return handover.finish(this.webhook, this.heartbeat);
 		}
 		catch (CommandException ex) {
 			throw new CommandException(ex.status(), ex.getMessage() + "\n" + aftermath, ex);
@@ -126,8 +136,9 @@ public final class InstallCommand implements Callable<Integer> {
 				"--name is '" + this.name + "': use at most 64 letters, digits, '_', '.' and '-'");
 		require(this.port == null || (this.port > 0 && this.port <= 65535),
 				"--port is " + this.port + ": use a port from 1 to 65535");
-		require(!this.preparesOnly || (!this.ingress && this.name == null && this.backups == null),
-				"--prepare creates no cluster: leave out --ingress, --name and --backups");
+		require(!this.preparesOnly || (!this.ingress
+				&& Stream.of(this.name, this.backups, this.webhook, this.heartbeat).allMatch(Objects::isNull)),
+				"--prepare creates no cluster: leave out --ingress, --name, --backups, --webhook and --heartbeat");
 		require(this.backups == null || !this.declinesBackups,
 				"--backups and --no-backups exclude each other: use one of them");
 		if (this.backups != null) {

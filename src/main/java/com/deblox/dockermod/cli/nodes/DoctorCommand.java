@@ -59,7 +59,7 @@ import org.springframework.util.ClassUtils;
 						+ "module, a route that overlaps a subnet, a closed UDP port, a forward policy that drops, "
 						+ "ndots with a search domain, or a name that the wrong network answers",
 				"- containers that wait for their failover, and witnesses that are lost or unknown",
-				"- a webhook whose receiver does not take the problems",
+				"- a missing webhook, and one whose receiver does not take the problems",
 				"- tags that stand for an older image on some hosts",
 				"- ingress hosts, sites and certificates that do not work",
 				"- full disks, unfinished changes, and backups that have failed or are overdue",
@@ -83,7 +83,7 @@ public final class DoctorCommand implements Callable<Integer> {
 	private boolean json;
 
 	@Option(names = "--test-webhook",
-			description = "Also send a test message through the webhook of the node that you are connected to. The JSON then has webhookDelivered")
+			description = "Also let the node that you are connected to send a test message through each of its webhooks. The JSON then has webhookDelivered")
 	private boolean testWebhook;
 
 	@Override

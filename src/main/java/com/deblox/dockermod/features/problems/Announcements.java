@@ -1,29 +1,31 @@
 package com.deblox.dockermod.features.problems;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-import org.springframework.beans.factory.ObjectProvider;
-
-/** Sends news that are no problems to the webhook of this node, once. */
+/** Sends news that are no problems to the webhooks of this node, once. */
 public final class Announcements {
 
-	private final ObjectProvider<Webhook> webhook;
+	private final Webhooks webhooks;
 
 	private final Problems problems;
 
-	Announcements(ObjectProvider<Webhook> webhook, Problems problems) {
-		this.webhook = webhook;
+	Announcements(Webhooks webhooks, Problems problems) {
+		this.webhooks = webhooks;
 		this.problems = problems;
 	}
 
-	/** Returns the reason if the message has not arrived. */
+	/** Returns the reason if the message has not arrived everywhere. */
 	public Optional<String> send(String text) {
-		Webhook receiver = this.webhook.getIfAvailable();
-		if (receiver == null || receiver.format() == WebhookFormat.ALERTMANAGER) {
+		List<Webhook> chats = this.webhooks.chats();
+		if (chats.isEmpty()) {
 			return Optional.of("this node has no webhook for a chat");
 		}
-		return Optional.ofNullable(receiver.sendNews(text, Problems.byKey(this.problems.all()).size()))
-			.map(WebhookFailure::reason);
+		List<WebhookFailure> failures = chats.stream()
+			.flatMap((chat) -> Stream.ofNullable(chat.sendNews(text, this.problems.count())))
+			.toList();
+		return failures.stream().findFirst().map(WebhookFailure::reason);
 	}
 
 }

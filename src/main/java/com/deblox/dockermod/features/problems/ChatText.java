@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.problems;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -43,8 +44,10 @@ enum ChatText {
 	/** Leaves out whole lines, because a cut would open a code span. */
 	String of(ProblemChanges changes, int mostBytes) {
 		List<String> lines = Stream
-			.concat(changes.begun().stream().map(this::begun),
-					changes.ended().stream().map((problem) -> "Ended: " + named(problem, problem.statement())))
+			.of(changes.begun().stream().map((problem) -> begun(problem, changes.flapping().contains(problem.key()))),
+					changes.ended().stream().map((problem) -> "Ended: " + named(problem, problem.statement())),
+					changes.lasting().stream().map((problem) -> "Still: " + explained(problem)))
+			.flatMap(Function.identity())
 			.limit(MOST_LINES)
 			.map((line) -> (this == SLACK) ? line.replace("&", "&amp;") : line)
 			.toList();
@@ -56,15 +59,20 @@ enum ChatText {
 				fitting.add(line);
 			}
 		}
-		if (fitting.size() < changes.count()) {
-			fitting.add("… and " + (changes.count() - fitting.size()) + " more");
+		if (fitting.size() < changes.lines()) {
+			fitting.add("… and " + (changes.lines() - fitting.size()) + " more");
 		}
 		return String.join("\n", fitting);
 	}
 
-	private String begun(Problem problem) {
+	private String begun(Problem problem, boolean flaps) {
+		return flaps ? "Flapping, so no message follows until it has settled: " + explained(problem)
+				: "Problem: " + explained(problem);
+	}
+
+	private String explained(Problem problem) {
 		String detail = detail(problem);
-		return "Problem: " + summary(problem) + (detail.isEmpty() ? "" : ": " + detail);
+		return summary(problem) + (detail.isEmpty() ? "" : ": " + detail);
 	}
 
 	String summary(Problem problem) {

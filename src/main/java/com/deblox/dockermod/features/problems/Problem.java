@@ -249,6 +249,11 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			this.words = words;
 		}
 
+		/** Whether a service is down, or data is in danger, as long as it lasts. */
+		boolean isSerious() {
+			return compareTo(FAILED) <= 0 || this == BACKUP_FAILED || this == BACKUP_OVERDUE || this == RESTORE_FAILED;
+		}
+
 		String label() {
 			return name().toLowerCase(Locale.ROOT).replace('_', '-');
 		}

@@ -103,6 +103,10 @@ public final class Problems {
 		}
 	}
 
+	int count() {
+		return byKey(all()).size();
+	}
+
 	/** Whether a problem can be missing from the list although it persists. */
 	boolean isOutOfSight(Problem problem) {
 		Node node = this.nodes.find(problem.node());

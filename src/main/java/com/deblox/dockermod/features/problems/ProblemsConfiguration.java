@@ -1,12 +1,9 @@
 package com.deblox.dockermod.features.problems;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.EngineClient;
@@ -24,6 +21,8 @@ import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.holds.Holds;
@@ -32,9 +31,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.hazelcast.core.HazelcastInstance;
-import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -123,44 +120,31 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	@Nullable Webhook webhook(WebhookProperties properties, NodeName self, Clock clock) {
-		URI address = properties.address();
-		return (address != null)
-				? new Webhook(address, Objects.requireNonNullElse(properties.format(), WebhookFormat.guess(address)),
-						new OutgoingHttp(System.getenv(), null), self, Webhook.PATIENCE, clock)
-				: null;
+	DurableMap<Receiver> receivers(DurableMaps durableMaps) {
+		return durableMaps.openBackedUp("receivers", Receiver.class, (key) -> true);
 	}
 
 	@Bean
-	@Nullable WebhookCheck webhookCheck(ObjectProvider<Webhook> configured, HazelcastInstance hazelcast, NodeName self,
-			Clock clock) {
-		Webhook webhook = configured.getIfAvailable();
-		return (webhook != null)
-				? new WebhookCheck(webhook, hazelcast.getMap("webhook-failures-" + webhook.id()), self, clock) : null;
+	Webhooks webhooks(WebhookProperties properties, DurableMap<Receiver> receivers, Problems problems,
+			HazelcastInstance hazelcast, Membership membership, NodeName self, Clock clock) {
+		return new Webhooks(properties, receivers,
+				(id) -> WebhookState.open(id, hazelcast, (map) -> membership.maintain(map, (value) -> true)), problems,
+				new OutgoingHttp(System.getenv(), null), self, clock);
 	}
 
 	@Bean
-	@Nullable WebhookTrigger webhookTrigger(ObjectProvider<Webhook> configured, ObjectProvider<WebhookCheck> check,
-			Problems problems, HazelcastInstance hazelcast, Membership membership, Clock clock) {
-		Webhook webhook = configured.getIfAvailable();
-		if (webhook == null) {
-			return null;
-		}
-		// nodes can have different receivers, and each receiver gets all changes
-		MirroredMap<Problem> told = new MirroredMap<>(hazelcast, "webhook-told-" + webhook.id());
-		membership.maintain(told, (problem) -> true);
-		return new WebhookTrigger(problems, told, hazelcast.getMap("webhook-claim-" + webhook.id()), webhook,
-				check.getObject(), clock);
+	HeartbeatSender heartbeat(DurableMap<Receiver> receivers, HazelcastInstance hazelcast, Clock clock) {
+		return new HeartbeatSender(receivers, hazelcast.getMap("heartbeat-claim"),
+				new OutgoingHttp(System.getenv(), null), clock);
 	}
 
 	@Bean
 	ProblemsScheduler problemsScheduler(IdentityGuard identity, ContainerWatch containers, DiskWatch disk,
-			ObjectProvider<WebhookTrigger> webhook, DockerEngine daemon, NodeName self) {
+			Webhooks webhooks, HeartbeatSender heartbeat, DockerEngine daemon, NodeName self) {
 		DiskConsumers consumers = new DiskConsumers(
 				clientOf(daemon).withDeadlines(() -> Deadline.in(Duration.ofMinutes(5))), self);
-		List<Runnable> tasks = new ArrayList<>(List.of(containers, disk, () -> disk.explain(consumers)));
-		webhook.ifAvailable(tasks::add);
-		return new ProblemsScheduler(identity, tasks);
+		return new ProblemsScheduler(identity,
+				List.of(containers, disk, () -> disk.explain(consumers), webhooks::announce, heartbeat));
 	}
 
 	static EngineClient clientOf(Engine daemon) {

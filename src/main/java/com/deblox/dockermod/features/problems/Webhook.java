@@ -4,7 +4,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -45,6 +44,10 @@ final class Webhook {
 		return this.format;
 	}
 
+	boolean calls(URI other) {
+		return this.address.equals(other);
+	}
+
 	/** Names the receiver in the names of maps, where its address must not appear. */
 	String id() {
 		return Integer.toHexString(this.address.toString().hashCode());
@@ -66,11 +69,8 @@ final class Webhook {
 	}
 
 	private @Nullable WebhookFailure post(String body) {
-		Map<String, String> headers = new HashMap<>(Map.of("Content-Type", this.format.contentType()));
-		if (this.address.getUserInfo() != null) {
-			headers.put("Authorization", "Basic "
-					+ Base64.getEncoder().encodeToString(this.address.getUserInfo().getBytes(StandardCharsets.UTF_8)));
-		}
+		Map<String, String> headers = new HashMap<>(Receiver.login(this.address));
+		headers.put("Content-Type", this.format.contentType());
 		try {
 			// the body of an answer can repeat the address, so it is not read
 			OutgoingHttp.Answer answer = this.http.send("POST", this.format.target(this.address), headers,

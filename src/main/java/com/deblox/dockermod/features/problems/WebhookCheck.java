@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tells the doctor how the last calls of the webhook went, and sends test messages. The
  * nodes of one receiver share the failures, so the success of any node ends them.
  */
-public final class WebhookCheck implements Check {
+final class WebhookCheck implements Check {
 
 	static final String NAME = "webhook";
 

@@ -43,7 +43,7 @@ record WebhookFailure(String reason, String fix, boolean isRefusal, long retryAf
 		}
 		String fix = switch (status) {
 			case 400, 413, 415, 422 -> "check the address, and that the receiver takes the format " + format.label()
-					+ ", or set dockermod.webhook.format";
+					+ ", or choose another with --format or dockermod.webhook.format";
 			case 401, 403 -> "check the token or the login in the address, and that of the proxy if there is one";
 			default -> (status < 400) ? "use the address to which it redirects"
 					: "check the address, and that the webhook still exists at the receiver";

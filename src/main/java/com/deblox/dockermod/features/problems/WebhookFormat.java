@@ -4,28 +4,42 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.web.util.HtmlUtils;
 
 /**
  * The bodies that the receivers of the webhook expect.
  */
 enum WebhookFormat {
 
-	JSON, SLACK, MATTERMOST, DISCORD, NTFY, ALERTMANAGER;
+	JSON, SLACK, MATTERMOST, DISCORD, TELEGRAM, TEAMS, GOOGLE_CHAT, NTFY, ALERTMANAGER;
 
 	private static final int MOST_PROBLEMS = 100;
 
-	/** Slack and older Mattermosts split a longer text, and ntfy makes it a file. */
+	/**
+	 * Slack and older Mattermosts split a longer text, ntfy makes it a file, and Telegram
+	 * refuses it.
+	 */
 	private static final int MOST_BYTES = 4000;
 
 	private static final int MOST_DISCORD_BYTES = 2000;
 
 	private static final int SUPPRESS_EMBEDS = 4;
+
+	/** The hosts and paths of the services that have fixed ones. */
+	private static final Map<WebhookFormat, String> ADDRESSES = Map.of(SLACK, "hooks\\.slack(-gov)?\\.com/services/.*",
+			DISCORD, "([^/]+\\.)?discord(app)?\\.com(/.*)?", TELEGRAM, "api\\.telegram\\.org/bot[^/]+/sendMessage",
+			TEAMS, "[^/]+\\.(logic\\.azure|api\\.powerplatform)\\.com/.*", GOOGLE_CHAT, "chat\\.googleapis\\.com/.*");
 
 	/**
 	 * Mattermost is not guessed: it takes JSON, too, and a receiver that needs all fields
@@ -34,11 +48,10 @@ enum WebhookFormat {
 	static WebhookFormat guess(URI address) {
 		String host = address.getHost().toLowerCase(Locale.ROOT);
 		String path = address.getRawPath().replaceFirst("/$", "");
-		if (host.matches("hooks\\.slack(-gov)?\\.com") && path.startsWith("/services/")) {
-			return SLACK;
-		}
-		if (host.matches("(.+\\.)?discord(app)?\\.com")) {
-			return DISCORD;
+		for (Map.Entry<WebhookFormat, String> known : ADDRESSES.entrySet()) {
+			if ((host + path).matches(known.getValue())) {
+				return known.getKey();
+			}
 		}
 		if (path.endsWith("/api/v2/alerts")) {
 			return ALERTMANAGER;
@@ -48,8 +61,12 @@ enum WebhookFormat {
 		return (host.startsWith("ntfy.") && !hasTemplate) ? NTFY : JSON;
 	}
 
+	static Optional<WebhookFormat> of(String label) {
+		return Stream.of(values()).filter((format) -> format.label().equals(label)).findFirst();
+	}
+
 	String label() {
-		return name().toLowerCase(Locale.ROOT);
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 
 	/** Discord's address for Slack's format cannot forbid mentions. */
@@ -65,9 +82,9 @@ enum WebhookFormat {
 		return switch (this) {
 			case JSON -> json(ChatText.BARE_NAMES.of(changes, Integer.MAX_VALUE), changes, self).toString();
 			case SLACK -> message(ChatText.SLACK.of(changes, MOST_BYTES));
-			case MATTERMOST -> message(ChatText.MARKDOWN.of(changes, MOST_BYTES));
+			case MATTERMOST, GOOGLE_CHAT, TELEGRAM -> message(ChatText.MARKDOWN.of(changes, MOST_BYTES));
 			case DISCORD -> message(ChatText.MARKDOWN.of(changes, MOST_DISCORD_BYTES));
-			case NTFY -> message(ChatText.PLAIN.of(changes, MOST_BYTES));
+			case NTFY, TEAMS -> message(ChatText.PLAIN.of(changes, MOST_BYTES));
 			case ALERTMANAGER -> AlertmanagerAlerts.of(changes, now).toString();
 		};
 	}
@@ -76,8 +93,7 @@ enum WebhookFormat {
 	String testBody(int total, NodeName self, Instant now) {
 		String text = "This is a test message from DockerMod on " + self + ".";
 		return switch (this) {
-			case JSON -> json(text, new ProblemChanges(List.of(), List.of(), List.of(), total), self).put("test", true)
-				.toString();
+			case JSON -> json(text, ProblemChanges.none(total), self).put("test", true).toString();
 			case ALERTMANAGER -> AlertmanagerAlerts.test(self, text, now).toString();
 			default -> message(text);
 		};
@@ -85,8 +101,7 @@ enum WebhookFormat {
 
 	/** The body of a message that reports no change of the problems. */
 	String newsBody(String text, int total, NodeName self) {
-		return (this == JSON) ? json(text, new ProblemChanges(List.of(), List.of(), List.of(), total), self).toString()
-				: message(text);
+		return (this == JSON) ? json(text, ProblemChanges.none(total), self).toString() : message(text);
 	}
 
 	private String message(String text) {
@@ -102,14 +117,45 @@ enum WebhookFormat {
 				body.put("content", text).put("flags", SUPPRESS_EMBEDS).putObject("allowed_mentions").putArray("parse");
 				yield body.toString();
 			}
+			case TELEGRAM -> {
+				body.put("text", HtmlUtils.htmlEscape(text, "UTF-8").replaceAll("`([^`\n]+)`", "<code>$1</code>"))
+					.put("parse_mode", "HTML")
+					.putObject("link_preview_options")
+					.put("is_disabled", true);
+				yield body.toString();
+			}
+			case TEAMS -> adaptiveCard(text).toString();
 			default -> body.put("text", text).toString();
 		};
+	}
+
+	/** Unlike a text block, a text run has no Markdown. */
+	private static ObjectNode adaptiveCard(String text) {
+		ObjectNode body = JsonNodeFactory.instance.objectNode().put("type", "message");
+		ArrayNode blocks = body.putArray("attachments")
+			.addObject()
+			.put("contentType", "application/vnd.microsoft.card.adaptive")
+			.putObject("content")
+			.put("type", "AdaptiveCard")
+			.put("version", "1.2")
+			.putArray("body");
+		text.lines()
+			.forEach((line) -> blocks.addObject()
+				.put("type", "RichTextBlock")
+				.putArray("inlines")
+				.addObject()
+				.put("type", "TextRun")
+				.put("text", line));
+		return body;
 	}
 
 	private static ObjectNode json(String text, ProblemChanges changes, NodeName self) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode().put("text", text).put("dockerInstance", self.value());
 		body.putArray("begun").addAll(describe(changes.begun()));
 		body.putArray("ended").addAll(describe(changes.ended()));
+		if (!changes.lasting().isEmpty()) {
+			body.putArray("lasting").addAll(describe(changes.lasting()));
+		}
 		return body.put("changes", changes.count()).put("total", changes.total());
 	}
 

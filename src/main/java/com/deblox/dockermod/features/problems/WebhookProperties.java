@@ -2,23 +2,25 @@ package com.deblox.dockermod.features.problems;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.util.Objects;
 
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import com.deblox.dockermod.server.security.SecretFile;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * The settings of the webhook.
+ * The settings of a webhook that only this node calls, beside that of the cluster.
  *
  * @param url the address that gets a POST when a problem begins or ends. It is a secret,
  * so prefer the file
  * @param urlFile a file with the address of the webhook. The node reads it at its start
  * @param format the body that the receiver expects: {@code json}, {@code slack},
- * {@code mattermost}, {@code discord}, {@code ntfy} or {@code alertmanager}. Without it,
- * the node tells it from the address
+ * {@code mattermost}, {@code discord}, {@code telegram}, {@code teams},
+ * {@code google-chat}, {@code ntfy} or {@code alertmanager}. Without it, the node tells
+ * it from the address, except for Teams
  */
 @ConfigurationProperties("dockermod.webhook")
 record WebhookProperties(@Nullable String url, @Nullable Path urlFile, @Nullable WebhookFormat format) {
@@ -30,6 +32,12 @@ record WebhookProperties(@Nullable String url, @Nullable Path urlFile, @Nullable
 	/** Returns {@code null} if there is no webhook. */
 	@Nullable URI address() {
 		return read(this.url, this.urlFile);
+	}
+
+	/** A workflow at an address of Teams may have been built for the JSON format. */
+	WebhookFormat formatFor(URI address) {
+		WebhookFormat guessed = WebhookFormat.guess(address);
+		return Objects.requireNonNullElse(this.format, (guessed == WebhookFormat.TEAMS) ? WebhookFormat.JSON : guessed);
 	}
 
 	private static @Nullable URI read(@Nullable String url, @Nullable Path file) {
@@ -50,14 +58,12 @@ record WebhookProperties(@Nullable String url, @Nullable Path urlFile, @Nullable
 	}
 
 	private static URI parse(String setting, String text) {
-		try {
-			return HttpRequest.newBuilder(URI.create(text.replace("\uFEFF", "").strip())).build().uri();
-		}
-		catch (IllegalArgumentException ex) {
-			// the cause has the secret in its message
+		URI address = Receiver.parse(text);
+		if (address == null) {
 			throw new WrongSettingException(
 					setting + " is not an address: use one line, as in https://chat.example.com/hooks/abc");
 		}
+		return address;
 	}
 
 	/** Never shows the address. */

@@ -2,10 +2,13 @@ package com.deblox.dockermod.features.problems;
 
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.hazelcast.map.IMap;
@@ -42,9 +45,16 @@ final class WebhookTrigger implements Runnable {
 
 	private static final long REPEAT_AFTER_REFUSAL = 3600;
 
+	/** This key exists for a day after the receiver has heard of an old problem. */
+	private static final String REMINDED = "reminded";
+
+	private static final long DAY = 24 * 3600;
+
 	private final Problems problems;
 
 	private final MirroredMap<Problem> told;
+
+	private final Flapping flapping;
 
 	private final IMap<String, Boolean> claims;
 
@@ -63,11 +73,14 @@ final class WebhookTrigger implements Runnable {
 
 	private int refusals;
 
-	WebhookTrigger(Problems problems, MirroredMap<Problem> told, IMap<String, Boolean> claims, Webhook webhook,
-			WebhookCheck check, Clock clock) {
+	/** Until then, this node does not ask the others whether a reminder is due. */
+	private long remindedUntil;
+
+	WebhookTrigger(Problems problems, WebhookState state, Webhook webhook, WebhookCheck check, Clock clock) {
 		this.problems = problems;
-		this.told = told;
-		this.claims = claims;
+		this.told = state.told();
+		this.flapping = state.flapping();
+		this.claims = state.claims();
 		this.webhook = webhook;
 		this.check = check;
 		this.clock = clock;
@@ -89,7 +102,7 @@ final class WebhookTrigger implements Runnable {
 	}
 
 	private boolean isDue(ProblemChanges changes) {
-		return changes.count() > 0 || (needsRepeats() && !changes.known().isEmpty() && !this.claims.containsKey(FRESH));
+		return changes.lines() > 0 || (needsRepeats() && !changes.known().isEmpty() && !this.claims.containsKey(FRESH));
 	}
 
 	private boolean needsRepeats() {
@@ -124,6 +137,11 @@ final class WebhookTrigger implements Runnable {
 
 	/** No node sends these changes again. */
 	private void finish(ProblemChanges changes, long repeat) {
+		this.flapping.note(changes, now());
+		if (!changes.lasting().isEmpty()
+				|| (changes.known().isEmpty() && changes.begun().stream().anyMatch(this::isOld))) {
+			this.claims.set(REMINDED, true, DAY, TimeUnit.SECONDS);
+		}
 		this.told.replace(Problems.byKey(changes.begun()), Problems.byKey(changes.ended()).keySet());
 		if (needsRepeats()) {
 			this.claims.set(FRESH, true, repeat, TimeUnit.SECONDS);
@@ -141,33 +159,65 @@ final class WebhookTrigger implements Runnable {
 			.toList();
 		Map<String, Long> before = Map.copyOf(this.noticed);
 		this.noticed.clear();
-		return new ProblemChanges(lasting(begun, true, before), lasting(ended, false, before), known, present.size());
+		List<Problem> announced = confirmed(begun, true, before);
+		Set<String> flaps = announced.stream()
+			.map(Problem::key)
+			.filter((key) -> this.flapping.begins(key, now()))
+			.collect(Collectors.toSet());
+		return new ProblemChanges(announced, flaps, confirmed(ended, false, before), reminders(present.values()), known,
+				present.size());
 	}
 
+	/**
+	 * Returns all serious problems that the receiver knows, once a day, if one is old.
+	 */
+	private List<Problem> reminders(Collection<Problem> present) {
+		if (needsRepeats() || now() < this.remindedUntil) {
+			return List.of();
+		}
+		List<Problem> serious = present.stream()
+			.filter((problem) -> problem.kind().isSerious() && !isNew(problem))
+			.sorted(Problem.ORDER)
+			.toList();
+		if (serious.stream().noneMatch(this::isOld) || this.claims.containsKey(REMINDED)) {
+			this.remindedUntil = now() + REPEAT;
+			return List.of();
+		}
+		return serious;
+	}
+
+	private boolean isOld(Problem problem) {
+		return problem.kind().isSerious() && now() - problem.since() >= DAY;
+	}
+
+	/** A flapping problem is announced again if it stays. */
 	private boolean isNew(Problem problem) {
 		Problem known = this.told.get(problem.key());
-		return known == null || known.kind() != problem.kind();
+		return known == null || known.kind() != problem.kind() || this.flapping.isAnnounced(problem.key());
 	}
 
-	private List<Problem> lasting(List<Problem> changed, boolean begins, Map<String, Long> before) {
-		List<Problem> lasting = new ArrayList<>();
+	private List<Problem> confirmed(List<Problem> changed, boolean begins, Map<String, Long> before) {
+		List<Problem> confirmed = new ArrayList<>();
 		for (Problem problem : changed) {
 			String change = problem.key() + " " + problem.kind() + " " + begins;
 			long since = before.getOrDefault(change, now());
 			this.noticed.put(change, since);
 			if (now() - since >= secondsToLast(problem, begins)) {
-				lasting.add(problem);
+				confirmed.add(problem);
 			}
 		}
-		lasting.sort(Problem.ORDER);
-		return lasting;
+		confirmed.sort(Problem.ORDER);
+		return confirmed;
 	}
 
 	/**
 	 * How long a change must last before it is reported. The restart of a node, as in an
 	 * upgrade, should alert nobody.
 	 */
-	private static long secondsToLast(Problem problem, boolean begins) {
+	private long secondsToLast(Problem problem, boolean begins) {
+		if (this.flapping.isAnnounced(problem.key())) {
+			return Flapping.SETTLED;
+		}
 		if (!begins) {
 			return 15;
 		}

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.frontends.doctor;
 
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -26,10 +25,11 @@ import com.deblox.dockermod.features.limits.LimitsCheck;
 import com.deblox.dockermod.features.oidc.ProviderCheck;
 import com.deblox.dockermod.features.overlay.OverlayCheck;
 import com.deblox.dockermod.features.problems.ProblemsCheck;
-import com.deblox.dockermod.features.problems.WebhookCheck;
+import com.deblox.dockermod.features.problems.Webhooks;
 import com.deblox.dockermod.server.security.LocalCallers;
 import com.deblox.dockermod.server.security.TlsPort;
 import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -81,10 +81,8 @@ class DoctorConfiguration {
 	/** The findings appear in the order of these checks. */
 	@Bean
 	Check clusterChecks(HostNotices notices, LimitsCheck limits, BuildersCheck builders, FailoverCheck failover,
-			SiteCheck sites, ProblemsCheck problems, ObjectProvider<WebhookCheck> webhook) {
-		List<Check> checks = new ArrayList<>(
-				List.of(new NoticesCheck(notices), limits, builders, failover, sites, problems));
-		webhook.ifAvailable(checks::add);
+			SiteCheck sites, ProblemsCheck problems, Webhooks webhooks) {
+		List<Check> checks = List.of(new NoticesCheck(notices), limits, builders, failover, sites, problems, webhooks);
 		return () -> checks.stream().flatMap((check) -> check.run().stream()).toList();
 	}
 

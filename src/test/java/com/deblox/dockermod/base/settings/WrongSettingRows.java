@@ -121,7 +121,7 @@ final class WrongSettingRows {
 			dockermod.tracking-interval | 50ms | is 50ms: use 100ms to 1d
 			dockermod.traffic.drain-time | 3m | is 180s: use a time from 0s to 120s
 			dockermod.update.time | noon | is 'noon': use a time as in "23:30" (YAML needs the quotes), a cron expression as in "0 30 23 * * SUN", or never
-			dockermod.webhook.format | teams | is teams: use json or slack or mattermost or discord or ntfy or alertmanager
+			dockermod.webhook.format | irc | is irc: use json or slack or mattermost or discord or telegram or teams or google-chat or ntfy or alertmanager
 			dockermod.webhook.url | chat | is not an address: use one line, as in https://chat.example.com/hooks/abc
 			dockermod.webhook.url-file | WHERE/none | is WHERE/none, which does not exist: use a file with the address of the webhook
 			management.opentelemetry.tracing.export.max-batch-size | 0 | is 0: use 1 to 2048

@@ -100,7 +100,7 @@ final class FireDrill {
 					cd "$0"; export DOCKER_HOST=$1
 					docker volume ls -q | xargs -r docker volume rm; docker network prune -f
 					docker images -q 'shop-web*' | sort -u | xargs -r docker rmi -f
-					rm -f ingress compose-secrets revoked-tokens registry-logins backups
+					rm -f ingress compose-secrets revoked-tokens registry-logins receivers backups
 					rm -rf compose-projects compose-deploys holds other-hosts members snapshots newest-container
 					""", lab.folder().resolve(node).toString(), lab.engineSocket(node)));
 		}

@@ -38,6 +38,11 @@ class WebhookFormatTests {
 			https://Discord.com/api/webhooks/1/x,                     DISCORD
 			https://ptb.discordapp.com/api/webhooks/1/x/slack,        DISCORD
 			https://notdiscord.com/api/webhooks/1/x,                  JSON
+			https://api.telegram.org/bot1:x/sendMessage?chat_id=-2,   TELEGRAM
+			https://prod-1.westus.logic.azure.com:443/workflows/a,    TEAMS
+			https://a.environment.api.powerplatform.com/b/invoke,     TEAMS
+			https://chat.googleapis.com/v1/spaces/a/messages?key=b,   GOOGLE_CHAT
+			https://example.com/a.logic.azure.com/b,                  JSON
 			https://ntfy.sh/topic,                                    NTFY
 			https://:token@ntfy.example.com/topic?title=Lab,          NTFY
 			https://ntfy.sh/topic?tpl=yes&m=x,                        JSON
@@ -63,6 +68,15 @@ class WebhookFormatTests {
 		assertThat(body(WebhookFormat.DISCORD, List.of(MARKUP)))
 			.isEqualTo("{\"content\":\"" + line + "\",\"flags\":4,\"allowed_mentions\":{\"parse\":[]}}");
 		assertThat(body(WebhookFormat.NTFY, List.of(MARKUP))).isEqualTo(line.replace("`", ""));
+		assertThat(body(WebhookFormat.GOOGLE_CHAT, List.of(MARKUP))).isEqualTo("{\"text\":\"" + line + "\"}");
+		assertThat(body(WebhookFormat.TELEGRAM, List.of(MARKUP))).isEqualTo("""
+				{"text":"Problem: <code>a__b__.com</code> on node1 is unhealthy: \
+				<code>&#39; ‹!channel› @everyone &amp;lt; *b*</code>",\
+				"parse_mode":"HTML","link_preview_options":{"is_disabled":true}}""");
+		assertThat(JsonMapper.shared()
+			.readTree(body(WebhookFormat.TEAMS, List.of(MARKUP)))
+			.at("/attachments/0/content/body/0/inlines/0"))
+			.hasToString("{\"type\":\"TextRun\",\"text\":\"" + line.replace("`", "") + "\"}");
 	}
 
 	@ParameterizedTest
@@ -108,7 +122,8 @@ class WebhookFormatTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "JSON, /text", "SLACK, /text", "MATTERMOST, /text", "DISCORD, /content",
+	@CsvSource({ "JSON, /text", "SLACK, /text", "MATTERMOST, /text", "DISCORD, /content", "TELEGRAM, /text",
+			"GOOGLE_CHAT, /text", "TEAMS, /attachments/0/content/body/0/inlines/0/text",
 			"ALERTMANAGER, /0/annotations/summary" })
 	void testBodyHasItsTextWhereTheReceiverReadsIt(WebhookFormat format, String place) {
 		assertThat(JsonMapper.shared().readTree(format.testBody(0, SELF, NOW)).at(place).asString())

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.features.problems.Problem.Kind;
+import com.deblox.dockermod.released.Released;
 import com.hazelcast.map.IMap;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +51,8 @@ class WebhookTests {
 	private static final NodeName SELF = new NodeName("node1");
 
 	private static final Duration LONG = Duration.ofMinutes(1);
+
+	private static final long START = new TestClock().instant().getEpochSecond();
 
 	private final List<JsonNode> received = new CopyOnWriteArrayList<>();
 
@@ -86,10 +90,9 @@ class WebhookTests {
 	void changeIsSentOnceAndByAnotherNodeAfterFailure() {
 		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
 			Problems problems = mock(Problems.class);
-			MirroredMap<Problem> told = new MirroredMap<>(node.hazelcast, "told");
-			IMap<String, Boolean> claims = node.hazelcast.getMap("claims");
-			WebhookTrigger first = trigger(node, problems, told, WebhookFormat.JSON);
-			WebhookTrigger second = trigger(node, problems, told, WebhookFormat.JSON);
+			IMap<String, Boolean> claims = state(node).claims();
+			WebhookTrigger first = trigger(node, problems, WebhookFormat.JSON);
+			WebhookTrigger second = trigger(node, problems, WebhookFormat.JSON);
 			given(problems.all()).willReturn(List.of(loop(3, "")));
 			assertThat(after(0, first, second)).as("too young").isEmpty();
 			claims.set("call", true);
@@ -115,14 +118,55 @@ class WebhookTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true, Problem", "false, Ended" })
+	void flappingProblemIsAnnouncedAsSuchAndThenOnlyOnceItHasSettled(boolean stays, String last) {
+		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
+			Problems problems = mock(Problems.class);
+			IMap<String, Boolean> claims = state(node).claims();
+			WebhookTrigger trigger = trigger(node, problems, WebhookFormat.JSON);
+			List<String> messages = new ArrayList<>();
+			for (int step = 0; step < 400; step++) {
+				boolean fails = (step < 300) ? step % 4 < 2 : stays;
+				given(problems.all()).willReturn(fails ? List.of(loop(3, "")) : List.of());
+				claims.clear();
+				messages.addAll(after(20, trigger));
+			}
+			assertThat(messages).extracting((text) -> text.split("[:,]", 2)[0])
+				.containsExactly("Problem", "Ended", "Problem", "Ended", "Flapping", last);
+			given(problems.all()).willReturn(stays ? List.of() : List.of(loop(3, "")));
+			assertThat(calls(2, claims, trigger)).as("it has settled").isOne();
+		}
+	}
+
+	@Test
+	void seriousProblemIsRepeatedOnceADayByOneNode() {
+		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
+			Problems problems = mock(Problems.class);
+			given(problems.all()).willReturn(
+					List.of(loop(3, ""), Problem.of(Kind.NOT_SPREAD, SELF, "shop", "", this.clock.instant(), "", "")));
+			IMap<String, Boolean> claims = state(node).claims();
+			WebhookTrigger trigger = trigger(node, problems, WebhookFormat.JSON);
+			assertThat(calls(3, claims, trigger)).isOne();
+			claims.delete("call");
+			assertThat(after(22 * 3600, trigger)).isEmpty();
+			assertThat(after(2 * 3600, trigger))
+				.containsExactly("Still: web on node1 restarts again and again (3 restarts)");
+			assertThat(this.received.getFirst().at("/lasting/0/kind").asString()).isEqualTo("restart-loop");
+			assertThat(claims.getEntryView("reminded").getTtl()).isEqualTo(Duration.ofDays(1).toMillis());
+			assertThat(calls(3, claims, trigger(node, problems, WebhookFormat.JSON))).isZero();
+			claims.delete("reminded");
+			assertThat(calls(3, claims, trigger)).isOne();
+		}
+	}
+
 	@Test
 	void refusalIsGivenUpAndShownUntilTestSucceeds() {
 		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
 			Problems problems = mock(Problems.class);
 			given(problems.all()).willReturn(List.of(loop(3, "")));
-			IMap<String, Boolean> claims = node.hazelcast.getMap("claims");
-			WebhookTrigger trigger = trigger(node, problems, new MirroredMap<>(node.hazelcast, "told"),
-					WebhookFormat.JSON);
+			IMap<String, Boolean> claims = state(node).claims();
+			WebhookTrigger trigger = trigger(node, problems, WebhookFormat.JSON);
 			trigger.run();
 			this.status = 429;
 			assertThat(after(5, trigger)).hasSize(1);
@@ -152,9 +196,8 @@ class WebhookTests {
 		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
 			Problems problems = mock(Problems.class);
 			given(problems.all()).willReturn(List.of(loop(3, "")));
-			IMap<String, Boolean> claims = node.hazelcast.getMap("claims");
-			WebhookTrigger trigger = trigger(node, problems, new MirroredMap<>(node.hazelcast, "told"),
-					WebhookFormat.ALERTMANAGER);
+			IMap<String, Boolean> claims = state(node).claims();
+			WebhookTrigger trigger = trigger(node, problems, WebhookFormat.ALERTMANAGER);
 			trigger.run();
 			assertThat(calls(1, claims, trigger)).isOne();
 			claims.set("fresh", true, 0, TimeUnit.SECONDS);
@@ -220,6 +263,19 @@ class WebhookTests {
 	}
 
 	@Test
+	void settingWithAddressOfTeamsKeepsTheJsonFormat() {
+		URI teams = URI.create("https://prod-1.westus.logic.azure.com/workflows/a");
+		assertThat(new WebhookProperties(null, null, null).formatFor(teams)).isEqualTo(WebhookFormat.JSON);
+		assertThat(new WebhookProperties(null, null, WebhookFormat.TEAMS).formatFor(teams))
+			.isEqualTo(WebhookFormat.TEAMS);
+	}
+
+	@Test
+	void storedReceiverKeepsItsFieldsAndKey() throws IOException {
+		Released.assertRecord("receiver", Receiver.class);
+	}
+
+	@Test
 	void fileOfWindowsWorksOrErrorNamesTheCause(@TempDir Path folder) throws IOException {
 		Path file = Files.writeString(folder.resolve("webhook"), "\uFEFFhttps://host/secret\r\n");
 		assertThat(new WebhookProperties(null, file, null).address()).hasToString("https://host/secret");
@@ -245,9 +301,12 @@ class WebhookTests {
 		return this.received.stream().map((body) -> body.path("text").asString("")).toList();
 	}
 
-	private WebhookTrigger trigger(TestNode node, Problems problems, MirroredMap<Problem> told, WebhookFormat format) {
-		return new WebhookTrigger(problems, told, node.hazelcast.getMap("claims"), webhook(format, LONG), check(node),
-				this.clock);
+	private WebhookTrigger trigger(TestNode node, Problems problems, WebhookFormat format) {
+		return new WebhookTrigger(problems, state(node), webhook(format, LONG), check(node), this.clock);
+	}
+
+	private static WebhookState state(TestNode node) {
+		return WebhookState.open("test", node.hazelcast, MirroredMap::reload);
 	}
 
 	private WebhookCheck check(TestNode node) {
@@ -260,7 +319,7 @@ class WebhookTests {
 	}
 
 	private static Problem loop(int restarts, String reason) {
-		return new Problem(Kind.RESTART_LOOP, SELF, "c1", "web", null, 1, restarts, reason, "");
+		return new Problem(Kind.RESTART_LOOP, SELF, "c1", "web", null, START, restarts, reason, "");
 	}
 
 }

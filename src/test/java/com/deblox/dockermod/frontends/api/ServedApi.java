@@ -65,6 +65,7 @@ import com.deblox.dockermod.features.nightly.ReplacedHosts;
 import com.deblox.dockermod.features.nightly.RunLease;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
+import com.deblox.dockermod.features.problems.ReceiverBeans;
 import com.deblox.dockermod.features.recovery.LossReport;
 import com.deblox.dockermod.features.secrets.Secrets;
 import com.deblox.dockermod.features.updates.UpdateBeans;
@@ -84,6 +85,9 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -92,8 +96,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -213,7 +215,8 @@ public abstract class ServedApi {
 
 	/** The API with a fake daemon. */
 	@EnableAutoConfiguration
-	@Import({ ApiConfiguration.class, UpdateBeans.class, IngressBeans.class, CoyoteRequests.class })
+	@Import({ ApiConfiguration.class, UpdateBeans.class, IngressBeans.class, ReceiverBeans.class,
+			CoyoteRequests.class })
 	@ComponentScan({ "com.deblox.dockermod.core.streams", "com.deblox.dockermod.features.logs",
 			"com.deblox.dockermod.features.stats", "com.deblox.dockermod.features.terminal" })
 	@ComponentScan(basePackages = "com.deblox.dockermod.features", useDefaultFilters = false,

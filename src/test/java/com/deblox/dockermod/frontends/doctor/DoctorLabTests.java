@@ -43,7 +43,8 @@ class DoctorLabTests extends LabTests {
 		assertThat(doctor.json().path("nodes").size()).isEqualTo(3);
 		String host = lab.socket("node1").replace("unix://", "").replace("/api/docker.sock", "");
 		assertThat(lab.run("shell", "node1", "dockermod", "doctor", "--directory", host).strip())
-			.isEqualTo("No problems found; nodes checked: 3.");
+			.startsWith("HINT     The cluster has no webhook")
+			.endsWith("No problems found; nodes checked: 3.");
 	}
 
 	@Test
