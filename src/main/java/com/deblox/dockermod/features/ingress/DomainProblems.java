@@ -4,7 +4,10 @@ import java.time.Instant;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.sites.IngressProblem;
+import com.deblox.dockermod.features.ingress.sites.Site;
+import com.deblox.dockermod.features.ingress.sites.SiteAddress;
 import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
@@ -15,6 +18,14 @@ record DomainProblems(Sites sites) implements ProblemSource {
 	@Override
 	public List<Problem> problems() {
 		return this.sites.problems().stream().map(DomainProblems::describe).toList();
+	}
+
+	static Problem describe(Site site, AccessLog.Outage outage, NodeName self) {
+		return Problem.of(Problem.Kind.SITE_FAILING, self, site.address().toString(), site.owner(), outage.since(),
+				"it answered " + outage.status() + " to " + outage.percent()
+						+ " % of its requests: 'dockermod domains logs " + SiteAddress.quoted(site.address().domain())
+						+ " --errors' lists them",
+				"");
 	}
 
 	private static Problem describe(IngressProblem problem) {

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.ingress.certificates.DnsOrders;
 import com.deblox.dockermod.features.ingress.certificates.Renewals;
@@ -35,6 +36,8 @@ import com.deblox.dockermod.features.ingress.sites.TrustedProxies;
 import com.deblox.dockermod.features.ingress.store.IngressEntry.Report;
 import com.deblox.dockermod.features.ingress.store.IngressStore;
 import com.deblox.dockermod.features.ingress.store.Sites;
+import com.deblox.dockermod.features.problems.OwnProblems;
+import com.deblox.dockermod.features.problems.Problem;
 
 /**
  * Decides when the parts of this feature run. Each has a thread of its own, so that
@@ -151,6 +154,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		if (!this.parts.properties().accessLog() || !isActive(this.logging, PROBE_INTERVAL)) {
 			this.parts.collector().close();
 			this.parts.log().follow(Map.of(), Map.of());
+			this.parts.problems().report(Problem.Kind.SITE_FAILING, List.of());
 			return;
 		}
 		LocalReplicas.Snapshot host = this.parts.local().snapshot();
@@ -165,6 +169,14 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 							.collect(Collectors.toMap(Replica::target, Replica::place, (first, second) -> first)));
 			TrustedProxies trusted = this.store.trusted();
 			this.parts.collector().collect((line) -> this.parts.log().add(line, trusted::visitorIn));
+			this.parts.problems()
+				.report(Problem.Kind.SITE_FAILING,
+						sites.stream()
+							.flatMap((site) -> this.parts.log()
+								.outage(site.name())
+								.map((outage) -> DomainProblems.describe(site, outage, this.self))
+								.stream())
+							.toList());
 		}
 	}
 
@@ -184,6 +196,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 	private void publish() {
 		// a clone must not report under the name of its original
 		if (this.identity.isServing()) {
+			this.store.followRename(this.parts.nodes()::presentName);
 			this.store.publish(this.store.hosts().isEmpty() ? null : report());
 		}
 	}
@@ -290,7 +303,8 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 
 	/** What the tasks run. */
 	record Parts(LocalReplicas local, Sites sites, IngressHost host, ProxySupply supply, Renewals renewals,
-			DnsOrders orders, AccessLog log, LogCollector collector, IngressProperties properties) {
+			DnsOrders orders, AccessLog log, LogCollector collector, IngressProperties properties, OwnProblems problems,
+			Nodes nodes) {
 	}
 
 }

@@ -81,11 +81,14 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 		this.clock = clock;
 		// the other nodes kept them while this node restarted
 		shared.values().stream().filter(this::isOwn).forEach((problem) -> {
-			if (problem.kind() == Problem.Kind.STALE_PROXY) {
+			if (problem.kind() == Kind.STALE_PROXY || problem.kind() == Kind.SITE_FAILING) {
 				this.reported.computeIfAbsent(problem.kind(), (kind) -> new ArrayList<>()).add(problem);
 			}
 			else {
 				this.own.put(problem.containerId(), problem);
+			}
+			if (problem.kind() == Kind.OUT_OF_MEMORY) {
+				this.exits.put(problem.containerId(), ExitHistory.ofManyKills(now()));
 			}
 		});
 		this.own.keySet().forEach(this::lookSoon);
@@ -236,8 +239,9 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 		if (isUnstarted && container.state().equals("created")) {
 			return false;
 		}
-		boolean isRestarted = container.isRunning() && exitsOf(container.id()).count() > 0;
-		return isRestarted || ProblemClassifier.isSuspect(container);
+		ExitHistory history = exitsOf(container.id());
+		return (container.isRunning() && (history.count() > 0 || history.hasManyKills(now())))
+				|| ProblemClassifier.isSuspect(container);
 	}
 
 	private static boolean mayChangeSilently(Problem problem, ContainerDetails inspected) {

@@ -13,17 +13,28 @@ import com.deblox.dockermod.base.docker.DaemonEvent;
  * @param time the time of the last one, in seconds since 1970
  * @param code its exit code
  * @param outOfMemory the time at which it last had no memory left, in seconds since 1970
+ * @param kills how often in a row the kernel has killed processes, and it has run on
  */
-record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMemory) {
+record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMemory, int kills) {
 
-	static final ExitHistory NONE = new ExitHistory(false, 0, 0, 0, 0);
+	static final ExitHistory NONE = new ExitHistory(false, 0, 0, 0, 0, 0);
 
 	static final Set<String> ACTIONS = Set.of("start", "kill", "stop", "oom", "die");
 
-	private static final ExitHistory ASKED = new ExitHistory(true, 0, 0, 0, 0);
+	private static final ExitHistory ASKED = new ExitHistory(true, 0, 0, 0, 0, 0);
+
+	private static final int OFTEN = 3;
+
+	/** One lack of memory can cause several events within so many seconds. */
+	private static final long BURST = 2;
 
 	/** SIGINT, SIGQUIT, SIGKILL and SIGTERM. Others mostly ask for a reload. */
 	private static final Set<String> ENDING = Set.of("2", "3", "9", "15");
+
+	/** Stands in for the events that a node has forgotten at its restart. */
+	static ExitHistory ofManyKills(long now) {
+		return new ExitHistory(false, 0, 0, 0, now, OFTEN);
+	}
 
 	ExitHistory after(DaemonEvent event) {
 		long now = event.time().getEpochSecond();
@@ -31,12 +42,27 @@ record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMe
 			case "start" -> this.isAsked ? NONE : this;
 			case "kill" -> ENDING.contains(event.attributes().getOrDefault("signal", "")) ? ASKED : this;
 			case "stop" -> ASKED;
-			case "oom" -> new ExitHistory(this.isAsked, this.count, this.time, this.code, now);
+			case "oom" -> new ExitHistory(this.isAsked, this.count, this.time, this.code, now, killsAfter(now));
 			case "die" -> this.isAsked ? this
 					: new ExitHistory(false, (now - this.time < ProblemClassifier.RECENT) ? this.count + 1 : 1, now,
-							codeOf(event), this.outOfMemory);
+							codeOf(event), this.outOfMemory, 0);
 			default -> this;
 		};
+	}
+
+	private int killsAfter(long now) {
+		long pause = now - this.outOfMemory;
+		if (pause >= ProblemClassifier.RECENT) {
+			return 1;
+		}
+		return (pause > BURST) ? this.kills + 1 : this.kills;
+	}
+
+	/**
+	 * Whether the kernel keeps killing its processes, such as the workers of a server.
+	 */
+	boolean hasManyKills(long now) {
+		return this.kills >= OFTEN && now - this.outOfMemory < ProblemClassifier.RECENT;
 	}
 
 	private static int codeOf(DaemonEvent event) {
@@ -46,7 +72,7 @@ record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMe
 
 	/** The events "oom" and "die" come in either order. */
 	boolean wasOutOfMemory() {
-		return this.count > 0 && Math.abs(this.time - this.outOfMemory) <= 2;
+		return this.count > 0 && Math.abs(this.time - this.outOfMemory) <= BURST;
 	}
 
 }

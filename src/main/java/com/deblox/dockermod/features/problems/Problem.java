@@ -51,7 +51,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED, Kind.NAME_SERVER_DOWN,
 			Kind.PATH_BROKEN, Kind.FIREWALL_RULES_LOST);
 
-	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
+	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.SITE_FAILING,
+			Kind.CERTIFICATE_NEEDED);
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
@@ -117,6 +118,10 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	 * update, old addresses, and the notices of a host.
 	 */
 	String key() {
+		if (this.kind == Kind.SITE_FAILING) {
+			// all ingress hosts see the same failure
+			return "site/" + this.owner + "/" + this.name;
+		}
 		return this.node + "/" + switch (this.kind) {
 			case DISK_FULL -> "disk";
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
@@ -167,9 +172,9 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 
 	/** A restart loop can keep the reason of the failed start before it. */
 	private boolean mayQuoteDaemon() {
-		return this.kind == Kind.CHANGE_UNFINISHED
-				|| (isOfContainer() && this.kind != Kind.UNHEALTHY && this.kind != Kind.UPDATE_FAILED
-						&& this.kind != Kind.STALE_PROXY && !ProblemClassifier.isExit(this.reason));
+		return this.kind == Kind.CHANGE_UNFINISHED || (isOfContainer() && this.kind != Kind.UNHEALTHY
+				&& this.kind != Kind.UPDATE_FAILED && this.kind != Kind.STALE_PROXY && this.kind != Kind.OUT_OF_MEMORY
+				&& !ProblemClassifier.isExit(this.reason));
 	}
 
 	/**
@@ -226,12 +231,13 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
 		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
 		CHANGE_UNFINISHED("has a change that cannot end"), INGRESS_FAILING("fails as an ingress host"),
-		DOMAIN_UNREACHABLE("misses requests"), STALE_PROXY("sends requests to old addresses"),
-		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
-		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
-		DEPLOY_FAILED("has a failed deploy"), GIT_FAILED("does not get the commits of its branch"),
-		BACKUP_FAILED("has a failed backup"), BACKUP_OVERDUE("has no recent backup"),
-		RESTORE_FAILED("has a backup that could not be restored"),
+		DOMAIN_UNREACHABLE("misses requests"), SITE_FAILING("fails its visitors"),
+		STALE_PROXY("sends requests to old addresses"), CERTIFICATE_NEEDED("needs a certificate"),
+		RESTART_LOOP("restarts again and again"), OUT_OF_MEMORY("runs out of memory again and again"),
+		UNHEALTHY("is unhealthy"), START_FAILED("could not start"), FAILED("has failed"),
+		UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy"),
+		GIT_FAILED("does not get the commits of its branch"), BACKUP_FAILED("has a failed backup"),
+		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),
 		REPLACED_HOST("was replaced, and still writes to the repository of the backups"),
 

@@ -58,6 +58,10 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 		if (is("created", "exited", "dead") && !error.isEmpty()) {
 			return problem(is("dead") ? Kind.FAILED : Kind.START_FAILED, this.concealer.apply(error), "");
 		}
+		if (is("running") && this.exits.hasManyKills(this.now)) {
+			return problem(Kind.OUT_OF_MEMORY,
+					"the kernel kills processes in it: give it more memory, or let it use less", "");
+		}
 		return problemAfterStart();
 	}
 

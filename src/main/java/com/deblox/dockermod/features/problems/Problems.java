@@ -79,7 +79,9 @@ public final class Problems {
 				reporting.add(node.name());
 			}
 		}
-		this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).forEach(all::add);
+		all.addAll(
+				byKey(this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).toList())
+					.values());
 		all.addAll(this.others.problems());
 		return all;
 	}

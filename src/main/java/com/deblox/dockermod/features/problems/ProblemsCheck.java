@@ -43,12 +43,14 @@ public final class ProblemsCheck implements Check {
 	}
 
 	private static boolean hasOwnCheck(Kind kind) {
-		return CHECKED_ELSEWHERE.contains(kind) || Problem.NOTICES.contains(kind) || Problem.OF_DOMAINS.contains(kind);
+		return CHECKED_ELSEWHERE.contains(kind) || Problem.NOTICES.contains(kind)
+				|| (Problem.OF_DOMAINS.contains(kind) && kind != Kind.SITE_FAILING);
 	}
 
 	private static boolean isLeftToItsOwner(Problem problem) {
 		return problem.owner() != null && (problem.isOfContainer() || problem.kind() == Kind.DEPLOY_FAILED
-				|| problem.kind() == Kind.NOT_SPREAD || problem.kind() == Kind.UNSAFE_PROJECT);
+				|| problem.kind() == Kind.SITE_FAILING || problem.kind() == Kind.NOT_SPREAD
+				|| problem.kind() == Kind.UNSAFE_PROJECT);
 	}
 
 	/** People pass this report on, so it has no output, which can hold secrets. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.ingress.checks.SitePlans;
@@ -20,6 +21,7 @@ import com.deblox.dockermod.features.ingress.sites.Site;
 import com.deblox.dockermod.features.ingress.sites.SiteAddress;
 import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
 import com.deblox.dockermod.features.ingress.store.IngressEntry;
+import com.deblox.dockermod.features.leases.Guard;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -34,6 +36,17 @@ import static org.mockito.Mockito.mock;
 class SitesTests extends AbstractSitesTests {
 
 	private static final String SMALL = "{\"compress\": {}}";
+
+	@Test
+	void renamedHostTakesOnlyItsOwnRoleAlong() {
+		NodeName self = this.node.nodes.self();
+		this.store.removeHost(self);
+		this.store.addHosts(List.of(new NodeName("former"), new NodeName("other")), null);
+		this.store.followRename(
+				(name, second) -> (name.value().equals("former") && second == this.clock.instant().getEpochSecond())
+						? self : name);
+		assertThat(this.store.hosts()).containsExactly(self, new NodeName("other"));
+	}
 
 	@Test
 	void firstProjectKeepsItsAddress() {

@@ -162,6 +162,27 @@ class ContainerWatchTests {
 	}
 
 	@Test
+	void processesThatTheKernelKeepsKillingAreAProblemUntilItIsCalm() {
+		is("running", 0, 0, "");
+		for (int pause : new int[] { 700, 700, 20, 20 }) {
+			assertThat(after(pause)).isEmpty();
+			IntStream.range(0, 4).forEach((burst) -> event("oom", "", ""));
+		}
+		assertThat(after(5)).extracting(Problem::summary)
+			.containsExactly("web on node1 runs out of memory again and again");
+		this.watch = newWatch();
+		assertThat(after(300)).as("after a restart of the node").hasSize(1);
+		assertThat(after(400)).isEmpty();
+	}
+
+	@Test
+	void siteThatFailsAtTwoIngressHostsIsOneProblem() {
+		assertThat(Problems.byKey(Stream.of("a", "b")
+			.map((host) -> Problem.of(Kind.SITE_FAILING, new NodeName(host), "shop.test", "", Instant.EPOCH, "", ""))
+			.toList())).hasSize(1);
+	}
+
+	@Test
 	void wellContainerIsNeverInspected() {
 		event("start", "", "");
 		is("running", 0, 0, "");

@@ -99,10 +99,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.mockito.Mockito.mock;
 
-/**
- * Runs this API in a real web server, on a cluster of one node with a fake daemon, and
- * without security.
- */
+/** Runs this API in a real web server, on one node with a fake daemon and no security. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, classes = ServedApi.ApiApplication.class,
 		properties = "spring.autoconfigure.exclude=org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration,"
 				+ "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration,"

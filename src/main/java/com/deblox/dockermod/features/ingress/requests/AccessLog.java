@@ -3,10 +3,12 @@ package com.deblox.dockermod.features.ingress.requests;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -87,11 +89,19 @@ public final class AccessLog implements MeterBinder {
 		for (int end = router.indexOf('@'); end > 0; end = router.lastIndexOf('-', end - 1)) {
 			SiteLog site = this.sites.get(router.substring(0, end));
 			if (site != null) {
-				site.add(LoggedRequest.of(line, this.self.value(), visitor,
-						(target) -> this.replicas.getOrDefault(target, target)), share());
+				LoggedRequest request = LoggedRequest.of(line, this.self.value(), visitor,
+						(target) -> this.replicas.getOrDefault(target, target));
+				site.add(request, share());
+				site.health().add(request, this.clock.instant().getEpochSecond());
 				return;
 			}
 		}
+	}
+
+	/** Returns the outage of the site with a name, if it fails its visitors. */
+	public synchronized Optional<Outage> outage(String name) {
+		return Optional.ofNullable(this.sites.get(name))
+			.map((site) -> site.health().outage(this.clock.instant().getEpochSecond()));
 	}
 
 	public synchronized Excerpt read(Query query) {
@@ -111,6 +121,12 @@ public final class AccessLog implements MeterBinder {
 	 * ones.
 	 */
 	public record Query(List<String> sites, int tail, boolean errors) {
+	}
+
+	/**
+	 * The status of the failed requests, and their share, when the outage was noticed.
+	 */
+	public record Outage(Instant since, int status, int percent) {
 	}
 
 	/** Those requests, and the sums of the last hour by the name of the site. */

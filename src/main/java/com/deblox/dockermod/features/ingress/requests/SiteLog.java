@@ -38,7 +38,10 @@ final class SiteLog {
 
 	private final Timer durations;
 
+	private final SiteHealth health;
+
 	SiteLog(String address, MeterRegistry registry) {
+		this.health = new SiteHealth(address);
 		this.statuses = IntStream.rangeClosed(1, 5)
 			.mapToObj((digit) -> Counter.builder("dockermod.site.requests")
 				.description("The requests for a site at this ingress host, by the class of their status")
@@ -50,6 +53,10 @@ final class SiteLog {
 			.tag("site", address)
 			.serviceLevelObjectives(BUCKETS)
 			.register(registry);
+	}
+
+	SiteHealth health() {
+		return this.health;
 	}
 
 	void add(LoggedRequest request, int room) {

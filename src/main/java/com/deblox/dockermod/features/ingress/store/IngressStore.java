@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -134,6 +137,19 @@ public final class IngressStore {
 
 	public StoredOrders orders() {
 		return new StoredOrders(this);
+	}
+
+	/**
+	 * Gives this host the role that it had under a former name.
+	 * @param presentName finds today's name of the node that had a name at some second
+	 */
+	public void followRename(BiFunction<NodeName, Long, NodeName> presentName) {
+		all(HOST, (entry) -> (entry.host() != null)
+				? Map.entry(new NodeName(entry.host()), TimeUnit.MILLISECONDS.toSeconds(entry.changed())) : null)
+			.filter((host) -> !host.getKey().equals(this.self)
+					&& presentName.apply(host.getKey(), host.getValue()).equals(this.self))
+			.forEach((host) -> put(List.of(IngressEntry.of(HOST + this.self, this.self.value()),
+					IngressEntry.of(HOST + host.getKey(), null))));
 	}
 
 	public void removeHost(NodeName host) {
