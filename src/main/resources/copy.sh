@@ -87,18 +87,18 @@ origins() {
   done
 }
 
-# servers TREE... prints a record for each data directory, with the id that its server has drawn at its first start: PostgreSQL's system
-# identifier, MySQL's server UUID, or the UUID in MariaDB's control file. The record is empty for any other tree.
+# servers TREE... prints a record for each data directory, with a hash of the id that its server has drawn at its first start:
+# PostgreSQL's system identifier, MySQL's server UUID, or the UUID in MariaDB's control file. The record is empty for any other tree.
 servers() {
   local tree
   for tree; do
     if [[ -f $tree/global/pg_control ]]; then
-      head -c 8 -- "$tree/global/pg_control"
+      head -c 8 -- "$tree/global/pg_control" | sha256sum
     elif [[ -f $tree/auto.cnf ]]; then
-      tail -c 37 -- "$tree/auto.cnf"
+      sha256sum <"$tree/auto.cnf"
     elif [[ -f $tree/aria_log_control ]]; then
-      head -c 20 -- "$tree/aria_log_control"
-    fi | od -An -v -tx1 | tr -d ' \n'
+      head -c 20 -- "$tree/aria_log_control" | sha256sum
+    fi | tr -d ' \n-'
     printf '\0'
   done
 }
