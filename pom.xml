@@ -728,8 +728,9 @@
 								<arg>-XDcompilePolicy=simple</arg>
 								<arg>--should-stop=ifError=FLOW</arg>
 								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+								<!-- MixedMutabilityReturnType objects to an early List.of(), and its fix needs Guava, or copies that lose the order of a map -->
 								<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:InvalidParam:OFF -Xep:FutureReturnValueIgnored:OFF
-									-XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+									-Xep:MixedMutabilityReturnType:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
 							</compilerArgs>
 							<annotationProcessorPaths combine.children="append">
 								<path>

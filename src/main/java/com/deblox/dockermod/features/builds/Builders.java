@@ -107,7 +107,7 @@ final class Builders implements AutoCloseable {
 					"Builds of users there can wait 30 s at each FROM, and do not find the images of the cluster.",
 					"on " + self + ": " + BuilderPorts.RULE.remedy(FirewallKind.ofThisHost())));
 		}
-		return List.copyOf(findings);
+		return findings;
 	}
 
 	private boolean isNewOneCutOff(BuildHost host) {

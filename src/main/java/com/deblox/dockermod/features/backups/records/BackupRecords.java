@@ -168,8 +168,9 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 
 	/** Returns the paths of restic's own files in the folder that a host backs up to. */
 	public Stream<String> repositoryOn(NodeName host) {
-		return Stream.ofNullable(get(new BackupSubject("host", host.value(), "", "")).setup())
-			.flatMap((setup) -> Stream.ofNullable(setup.folder()))
+		return Optional.ofNullable(get(new BackupSubject("host", host.value(), "", "")).setup())
+			.map((setup) -> setup.folder())
+			.stream()
 			.flatMap((folder) -> Stream.of("config", "data", "index", "keys", "locks", "snapshots")
 				.map((name) -> folder + "/" + name));
 	}

@@ -288,7 +288,7 @@ public record DeployRequests(ProjectContainers containers, ProjectFiles files, D
 		Map<String, String> written = new HashMap<>(there);
 		written.entrySet().removeIf((file) -> !stored.supersedes(file.getKey(), file.getValue()));
 		stored.files().forEach(written::putIfAbsent);
-		return Map.copyOf(written);
+		return written;
 	}
 
 	/** Whether this host has the client's folder, with the same compose files. */
