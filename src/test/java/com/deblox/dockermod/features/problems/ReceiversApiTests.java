@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.problems;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +37,7 @@ class ReceiversApiTests extends ServedApi {
 
 	@BeforeEach
 	void listen() throws IOException {
-		this.chat = new TestReceiver(InetAddress.getLoopbackAddress());
+		this.chat = new TestReceiver();
 	}
 
 	@AfterEach

@@ -18,8 +18,9 @@ final class TestReceiver implements AutoCloseable {
 
 	private final HttpServer server;
 
-	TestReceiver(InetAddress address) throws IOException {
-		this.server = HttpServer.create(new InetSocketAddress(address, TestPorts.reserve()), 0);
+	TestReceiver() throws IOException {
+		this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
+				0);
 		this.server.createContext("/", (exchange) -> {
 			String path = exchange.getRequestURI().getPath();
 			this.calls.add((exchange.getRequestMethod() + " " + path + " "
