@@ -133,7 +133,7 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	HeartbeatSender heartbeat(DurableMap<Receiver> receivers, HazelcastInstance hazelcast, Clock clock) {
+	HeartbeatSender heartbeatSender(DurableMap<Receiver> receivers, HazelcastInstance hazelcast, Clock clock) {
 		return new HeartbeatSender(receivers, hazelcast.getMap("heartbeat-claim"),
 				new OutgoingHttp(System.getenv(), null), clock);
 	}

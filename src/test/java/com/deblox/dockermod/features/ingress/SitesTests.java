@@ -21,7 +21,6 @@ import com.deblox.dockermod.features.ingress.sites.Site;
 import com.deblox.dockermod.features.ingress.sites.SiteAddress;
 import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
 import com.deblox.dockermod.features.ingress.store.IngressEntry;
-import com.deblox.dockermod.features.leases.Guard;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;

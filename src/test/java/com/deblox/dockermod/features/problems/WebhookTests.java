@@ -52,11 +52,11 @@ class WebhookTests {
 
 	private static final Duration LONG = Duration.ofMinutes(1);
 
-	private static final long START = new TestClock().instant().getEpochSecond();
-
 	private final List<JsonNode> received = new CopyOnWriteArrayList<>();
 
 	private final TestClock clock = new TestClock();
+
+	private final long start = this.clock.instant().getEpochSecond();
 
 	/** With 0, the receiver does not answer. */
 	private volatile int status = 200;
@@ -318,8 +318,8 @@ class WebhookTests {
 				format, new OutgoingHttp(Map.of(), null), SELF, patience, this.clock);
 	}
 
-	private static Problem loop(int restarts, String reason) {
-		return new Problem(Kind.RESTART_LOOP, SELF, "c1", "web", null, START, restarts, reason, "");
+	private Problem loop(int restarts, String reason) {
+		return new Problem(Kind.RESTART_LOOP, SELF, "c1", "web", null, this.start, restarts, reason, "");
 	}
 
 }
