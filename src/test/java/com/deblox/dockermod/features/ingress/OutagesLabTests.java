@@ -39,6 +39,7 @@ class OutagesLabTests extends AbstractIngressLabTests {
 
 	@Test
 	void ingressHostServesOnUnderANewName() {
+		point(this.shop, node3);
 		run("ingress", "add", "node3");
 		serve("web", "node3", this.shop, "--expose 80");
 		visitor().await(node3, this.shop, "/", "page of web");
