@@ -50,7 +50,7 @@ public record FirewallChain(String table, String hook, List<String> rules) {
 		this.rules.forEach((rule) -> script.add("-A " + name + " " + rule));
 		script.addAll((surplus < 0) ? List.of("-I " + jump) : Collections.nCopies(surplus, "-D " + jump));
 		script.addAll(this.rules.isEmpty() ? List.of("-X " + name, "COMMIT") : List.of("COMMIT"));
-		return List.copyOf(script);
+		return script;
 	}
 
 }

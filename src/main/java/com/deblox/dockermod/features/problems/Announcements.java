@@ -22,8 +22,9 @@ public final class Announcements {
 		if (chats.isEmpty()) {
 			return Optional.of("this node has no webhook for a chat");
 		}
+		int total = this.problems.count();
 		List<WebhookFailure> failures = chats.stream()
-			.flatMap((chat) -> Stream.ofNullable(chat.sendNews(text, this.problems.count())))
+			.flatMap((chat) -> Stream.ofNullable(chat.sendNews(text, total)))
 			.toList();
 		return failures.stream().findFirst().map(WebhookFailure::reason);
 	}

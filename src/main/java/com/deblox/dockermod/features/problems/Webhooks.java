@@ -116,8 +116,9 @@ public final class Webhooks implements Check {
 			return Finding.error(WebhookCheck.NAME, this.self.value(), this.self + " has no webhook",
 					"No test message was sent.", "dockermod webhook set URL");
 		}
+		int total = this.problems.count();
 		List<Finding> failures = all.stream()
-			.flatMap((connection) -> Stream.ofNullable(connection.check().test(this.problems.count())))
+			.flatMap((connection) -> Stream.ofNullable(connection.check().test(total)))
 			.toList();
 		return failures.isEmpty() ? null : failures.getFirst();
 	}
