@@ -28,6 +28,11 @@ public record BackupSubject(String kind, String name, String owner, String from)
 				json.path("owner").asString(""), json.path("from").asString(""));
 	}
 
+	/** Returns the subject whose record has the backup setup of a host. */
+	public static BackupSubject ofHost(String name) {
+		return new BackupSubject("host", name, "", "");
+	}
+
 	public static List<BackupSubject> allOf(JsonNode array) {
 		return array.valueStream().map(BackupSubject::of).toList();
 	}

@@ -65,7 +65,7 @@ public record BackupSetups(BackupRecords records, Nodes nodes, Clock clock) impl
 				.filter(this::isGone)
 				.forEach((gone) -> this.records.write(gone.subject(), (last) -> changed(last, 0, null)));
 		}
-		this.records.write(new BackupSubject("host", self(), "", ""), (last) -> {
+		this.records.write(BackupSubject.ofHost(self()), (last) -> {
 			boolean isOwn = last.setup() != null && !isGone(last);
 			return changed(last, fields.has("storage") ? now : isOwn ? last.completed() : 0, isDisabled ? null
 					: changed(

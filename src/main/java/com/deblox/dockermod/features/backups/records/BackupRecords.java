@@ -168,7 +168,7 @@ public final class BackupRecords implements LastBackups, ProjectRecords, Problem
 
 	/** Returns the paths of restic's own files in the folder that a host backs up to. */
 	public Stream<String> repositoryOn(NodeName host) {
-		return Optional.ofNullable(get(new BackupSubject("host", host.value(), "", "")).setup())
+		return Optional.ofNullable(get(BackupSubject.ofHost(host.value())).setup())
 			.map((setup) -> setup.folder())
 			.stream()
 			.flatMap((folder) -> Stream.of("config", "data", "index", "keys", "locks", "snapshots")
