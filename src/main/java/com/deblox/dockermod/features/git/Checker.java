@@ -105,8 +105,8 @@ final class Checker {
 	private void attemptOrWait(GitSource source, boolean again, RunOutput output) {
 		ProjectId project = ProjectId.at(source.name(), this.self);
 		Semaphore turn = source.name().isOfAdministrators() ? this.ofAdministrators : this.ofUsers;
-		// who connects a project without containers wants it to start
-		boolean mayStart = again || (current(source).attempt() == null && !this.states.hasContainers(project));
+		boolean mayStart = (again && this.states.isStopped(project))
+				|| ((again || current(source).awaitsStart()) && this.states.lacksStart(project));
 		String obstacle;
 		if (this.states.isChanging(source.name())) {
 			obstacle = "another change of the project";

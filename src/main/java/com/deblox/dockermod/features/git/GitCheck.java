@@ -39,6 +39,14 @@ record GitCheck(String source, long time, String seen, String waitsFor, String e
 		return Optional.ofNullable(this.attempt).filter((last) -> last.state() == state);
 	}
 
+	/**
+	 * Whether somebody wants the project to start, and no commit has achieved that. Who
+	 * connects a project wants it.
+	 */
+	boolean awaitsStart() {
+		return this.attempt == null || attemptIn(State.FAILED).filter(Attempt::mayStart).isPresent();
+	}
+
 	/** Abbreviates a commit as the history does. */
 	static String shown(String commit) {
 		return commit.substring(0, Math.min(commit.length(), 12));

@@ -57,10 +57,7 @@ record ProjectStates(ProjectDirectory directory, RecordsHome records, ProjectCat
 	 */
 	boolean isStopped(ProjectId project) {
 		ProjectEntry entry = this.directory.get(project);
-		List<ContainerEntry> replicas = this.catalog.indexed(project)
-			.stream()
-			.filter((one) -> !one.has(ReplicaTrait.ONE_OFF))
-			.toList();
+		List<ContainerEntry> replicas = replicasOf(project);
 		if (replicas.isEmpty()) {
 			return entry.version() != null && entry.expectsContainers();
 		}
@@ -75,8 +72,14 @@ record ProjectStates(ProjectDirectory directory, RecordsHome records, ProjectCat
 		return new SplitSides(this.records.nodes(), this.failovers).mayRunElsewhere(this.catalog.indexed(project));
 	}
 
-	boolean hasContainers(ProjectId project) {
-		return !this.catalog.indexed(project).isEmpty();
+	/** Whether it has no replica, or one that has never run. */
+	boolean lacksStart(ProjectId project) {
+		List<ContainerEntry> replicas = replicasOf(project);
+		return replicas.isEmpty() || replicas.stream().anyMatch((one) -> one.state().equals("created"));
+	}
+
+	private List<ContainerEntry> replicasOf(ProjectId project) {
+		return this.catalog.indexed(project).stream().filter((one) -> !one.has(ReplicaTrait.ONE_OFF)).toList();
 	}
 
 	boolean isChanging(ProjectName project) {

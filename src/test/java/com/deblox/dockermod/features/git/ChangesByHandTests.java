@@ -176,4 +176,34 @@ class ChangesByHandTests extends AbstractFollowingTests {
 			.contains("'dockermod git resume -p shop'");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "created", "" })
+	void fixDeploysAfterFirstDeploysThatHaveStartedNothing(String state) {
+		setReplica("");
+		this.store.connect(
+				GitSource.read(SHOP, JsonMapper.shared().readTree("{\"url\": \"git@host:shop\"}"), Caller.TOKEN));
+		this.build = () -> false;
+		round("a");
+		setReplica(state);
+		push("c2");
+		round("a");
+		assertThat(summary()).contains("c2 has failed");
+		this.build = () -> true;
+		push("c3");
+		round("a");
+		assertThat(this.deployed).containsExactly("c1", "c3");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "created", "exited", "" })
+	void projectThatWasStoppedAfterAFailedPushWaits(String state) {
+		this.build = () -> false;
+		push("c2");
+		round("a");
+		setReplica(state);
+		push("c3");
+		round("a");
+		assertThat(summary()).contains("waits for the start of the project");
+	}
+
 }
