@@ -30,6 +30,8 @@ final class CheckTrigger implements AutoCloseable {
 	/** With the time to the next round, that makes at most a minute. */
 	private static final Duration INTERVAL = Duration.ofSeconds(55);
 
+	private static final Duration INTERVAL_OF_PAUSE = Duration.ofMinutes(10);
+
 	/** A node that has just started may not know yet who has stood in for it. */
 	private static final Duration SETTLING = Duration.ofMinutes(1);
 
@@ -77,7 +79,7 @@ final class CheckTrigger implements AutoCloseable {
 	void startDue() {
 		List<Followed> own = this.store.all()
 			.stream()
-			.filter((one) -> !one.isPaused() && isHome(one.source()))
+			.filter((one) -> (!one.isPaused() || one.isPausedForLong(this.clock.instant())) && isHome(one.source()))
 			.toList();
 		if (own.isEmpty() && this.clients.used() == 0 && this.running.isEmpty()) {
 			this.helpers.release();
@@ -88,14 +90,19 @@ final class CheckTrigger implements AutoCloseable {
 			return;
 		}
 		own.stream()
-			.filter((one) -> hasPassed(one.check().time(), INTERVAL))
-			.map((one) -> one.source().name())
-			.forEach((name) -> startAlone(name, () -> {
-				if (settle(name)) {
-					this.checker.check(name, false, new RunOutput(() -> {
-					}));
-				}
+			.filter((one) -> hasPassed(one.check().time(), one.isPaused() ? INTERVAL_OF_PAUSE : INTERVAL))
+			.forEach((one) -> startAlone(one.source().name(), () -> check(one)));
+	}
+
+	private void check(Followed followed) {
+		ProjectName name = followed.source().name();
+		if (followed.isPaused()) {
+			this.checker.look(followed.source());
+		}
+		else if (settle(name)) {
+			this.checker.check(name, false, new RunOutput(() -> {
 			}));
+		}
 	}
 
 	/** Does nothing while a check of the project runs. A check stores its own failure. */

@@ -95,6 +95,20 @@ final class Checker {
 		}
 	}
 
+	/** Notes whether a paused branch has a new commit, and deploys nothing. */
+	void look(GitSource source) {
+		checkNotCutOff(source.name());
+		try {
+			String head = this.helpers.shared().head(source);
+			note(source, (check) -> check.passed(this.clock.millis(),
+					head.equals(check.seen()) ? "" : "the next check after the pause"));
+		}
+		catch (EngineException | DaemonError ex) {
+			// a repository that does not answer changes nothing about the known commits
+			note(source, (check) -> check.passed(this.clock.millis(), check.waitsFor()));
+		}
+	}
+
 	private void checkNotCutOff(ProjectName name) {
 		if (this.states.mayRunElsewhere(ProjectId.at(name, this.self))) {
 			throw DataHost.refusal(this.self + " reaches fewer than half of the nodes, and the others may have failed "

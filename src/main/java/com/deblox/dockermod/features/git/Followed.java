@@ -16,10 +16,18 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 	/** A repository may be away for this time before that is a problem. */
 	static final Duration PATIENCE = Duration.ofMinutes(10);
 
+	/** A pause may keep new commits back for this time before that is a problem. */
+	private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+
 	private static final int LONGEST_OUTPUT = 990;
 
 	boolean isPaused() {
 		return !this.mode.pausedBy().isEmpty();
+	}
+
+	/** The pause after a restore of the cluster is a problem from its start. */
+	boolean isPausedForLong(Instant now) {
+		return isPaused() && this.mode.since() > 0 && this.mode.since() <= now.minus(LONGEST_PAUSE).toEpochMilli();
 	}
 
 	/** Says what has happened last, as a phrase after the name of the branch. */
@@ -58,6 +66,14 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 	 * @param isUp whether the node of a deploy can still end it
 	 */
 	Optional<Problem> findProblem(NodeName home, Instant now, Instant upSince, Predicate<String> isUp) {
+		if (isPausedForLong(now) && !this.check.waitsFor().isEmpty()) {
+			return Optional.of(problem(home, this.mode.since() + LONGEST_PAUSE.toMillis(),
+					"its branch has new commits, and was paused by " + this.mode.pausedBy()
+							+ " more than a day ago: run " + this.source.command("resume")
+							+ ", which deploys the newest commit, or " + this.source.command("pause")
+							+ " to wait another day",
+					""));
+		}
 		if (isPaused()) {
 			// after a restore of the cluster, nobody has chosen the pause
 			return (this.mode.since() > 0) ? Optional.empty()

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.git;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -204,6 +205,34 @@ class ChangesByHandTests extends AbstractFollowingTests {
 		push("c3");
 		round("a");
 		assertThat(summary()).contains("waits for the start of the project");
+	}
+
+	@Test
+	void pauseIsAProblemOnlyAfterADayAndWithANewCommit() {
+		byHand(ProjectChanges.Kind.ROLLBACK);
+		this.now = this.now.plus(Duration.ofDays(3));
+		round("a");
+		assertThat(problems()).isEmpty();
+		push("c2");
+		this.now = this.now.plus(Duration.ofMinutes(10));
+		round("a");
+		assertThat(problems()).singleElement()
+			.asString()
+			.contains("new commits", "a rollback by ann", "'dockermod git resume -p shop'");
+		branches().pause(SHOP.projectName(), Caller.TOKEN);
+		this.now = this.now.plus(Duration.ofHours(23));
+		round("a");
+		assertThat(problems()).isEmpty();
+		this.now = this.now.plus(Duration.ofHours(1));
+		this.isReachable = false;
+		round("a");
+		assertThat(problems()).hasSize(1);
+		assertThat(this.deployed).containsExactly("c1");
+		this.isReachable = true;
+		branches().resume(SHOP.projectName());
+		round("a");
+		assertThat(this.deployed).containsExactly("c1", "c2");
+		assertThat(problems()).isEmpty();
 	}
 
 }
