@@ -250,7 +250,9 @@ public final class DurableMap<V extends DurableMap.Value> {
 				return false;
 			}
 			this.texts.put(value.key(), json);
-			this.unsaved.add(value.key());
+			if (known == null || !value.repeats(known)) {
+				this.unsaved.add(value.key());
+			}
 			if (isReceived) {
 				this.received.add(value.key());
 			}
@@ -386,6 +388,14 @@ public final class DurableMap<V extends DurableMap.Value> {
 		 * key. The map sets it in the JSON, where it must have this name.
 		 */
 		long changed();
+
+		/**
+		 * Whether it adds nothing to an earlier value of its key that a restart of all
+		 * nodes must keep. It then reaches their memory, and causes no write to a disk.
+		 */
+		default boolean repeats(Value earlier) {
+			return false;
+		}
 
 		/** Returns {@code null} if the memory of the nodes is enough for a while. */
 		default @Nullable DiskNeed diskNeed() {

@@ -105,7 +105,7 @@ final class Checker {
 		}
 		catch (EngineException | DaemonError ex) {
 			// a repository that does not answer changes nothing about the known commits
-			note(source, (check) -> check.passed(this.clock.millis(), check.waitsFor()));
+			note(source, (check) -> check.at(this.clock.millis()));
 		}
 	}
 

@@ -22,6 +22,10 @@ record GitCheck(String source, long time, String seen, String waitsFor, String e
 		return new GitCheck(source, 0, "", "", "", 0, null);
 	}
 
+	GitCheck at(long time) {
+		return new GitCheck(this.source, time, this.seen, this.waitsFor, this.error, this.failingSince, this.attempt);
+	}
+
 	GitCheck passed(long now, String waitsFor) {
 		return new GitCheck(this.source, now, this.seen, waitsFor, "", 0, this.attempt);
 	}

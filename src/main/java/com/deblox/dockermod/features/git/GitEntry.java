@@ -18,6 +18,13 @@ record GitEntry(String key, long changed, @Nullable GitSource source, @Nullable 
 		return new GitEntry(key, 0, null, null, null);
 	}
 
+	/** Only the time of a check changes each minute. */
+	@Override
+	public boolean repeats(DurableMap.Value earlier) {
+		return this.check != null && earlier instanceof GitEntry entry && entry.check != null
+				&& this.check.at(0).equals(entry.check.at(0));
+	}
+
 	@Override
 	public DiskNeed diskNeed() {
 		return DiskNeed.ifStored("A restart of all nodes can undo this change of a followed branch, because");

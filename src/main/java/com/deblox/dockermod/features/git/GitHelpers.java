@@ -46,7 +46,7 @@ final class GitHelpers {
 		GitHelper helper = this.shared;
 		if (helper == null || !helper.shell().isUsable()) {
 			release();
-			helper = start(Map.of());
+			helper = start(this.tools.beginLasting(), Map.of());
 			this.shared = helper;
 		}
 		return helper;
@@ -70,7 +70,8 @@ final class GitHelpers {
 						UnaryOperator.identity())) {
 			// on the host, the closed folder protects it
 			Files.setPosixFilePermissions(folder.socket(), PosixFilePermissions.fromString("rw-rw-rw-"));
-			try (GitHelper helper = start(GitContainer.filesOfDeploy(folder.socket(), Path.of(this.compose.find())))) {
+			Map<String, Path> files = GitContainer.filesOfDeploy(folder.socket(), Path.of(this.compose.find()));
+			try (GitHelper helper = start(this.tools.begin(), files)) {
 				work.accept(helper);
 			}
 		}
@@ -79,8 +80,7 @@ final class GitHelpers {
 		}
 	}
 
-	private GitHelper start(Map<String, Path> files) {
-		String work = this.tools.begin();
+	private GitHelper start(String work, Map<String, Path> files) {
 		try {
 			return new GitHelper(GitContainer.start(this.hosts.self(RequestContext.ofNode()), work, files,
 					() -> this.tools.end(work)));

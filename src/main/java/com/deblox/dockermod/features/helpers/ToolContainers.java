@@ -48,6 +48,9 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 
 	private final Set<String> inUse = new HashSet<>();
 
+	/** Those of {@link #inUse} that take none of the places. */
+	private final Set<String> lasting = new HashSet<>();
+
 	private final BackgroundTask recovery = startTask(this::recover);
 
 	private final BackgroundTask sweeper = startTask(this::sweep);
@@ -71,10 +74,24 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 	 * Starts an operation, and returns the id for its helpers. {@link #end} must follow.
 	 */
 	public synchronized String begin() {
-		if (this.inUse.size() >= MOST) {
+		if (this.inUse.size() - this.lasting.size() >= MOST) {
 			throw new EngineException(ErrorCode.BUSY, null,
 					"Too many backups, restores and previews use this host: try again later");
 		}
+		return addWork();
+	}
+
+	/**
+	 * Like {@link #begin}, for an idle helper of which a feature keeps only one. It takes
+	 * no place of a backup.
+	 */
+	public synchronized String beginLasting() {
+		String work = addWork();
+		this.lasting.add(work);
+		return work;
+	}
+
+	private String addWork() {
 		String work = LOCAL + RequestId.random().spanId();
 		this.inUse.add(work);
 		return work;
@@ -91,6 +108,7 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 		finally {
 			synchronized (this) {
 				this.inUse.remove(work);
+				this.lasting.remove(work);
 			}
 			this.sweeper.postpone(IDLE);
 		}

@@ -58,6 +58,20 @@ class DurableMapTests {
 	}
 
 	@Test
+	void valueThatRepeatsAnotherReachesEachMemoryAndNoDisk() {
+		DurableMap<Note> other = open(this.cluster.nodeB, "b");
+		DurableMap<Note> map = open(this.cluster.nodeA, "a");
+		Note first = new Note("pulse", 1);
+		Note second = new Note("pulse", 3);
+		map.write(first);
+		map.write(second);
+		await().until(() -> second.equals(other.copy().get("pulse")));
+		assertThat(other.save()).isTrue();
+		assertThat(restart("a").copy().get("pulse")).isEqualTo(first);
+		assertThat(restart("b").copy().get("pulse")).isEqualTo(first);
+	}
+
+	@Test
 	void restoreOfANodeWithAnOldFileKeepsTheNewerValue() {
 		open(this.cluster.nodeA, "old").write(FIRST);
 		this.now = Instant.ofEpochMilli(SECOND.changed());
@@ -188,6 +202,11 @@ class DurableMapTests {
 
 	/** A value without content. */
 	record Note(String key, long changed) implements DurableMap.Value {
+
+		@Override
+		public boolean repeats(DurableMap.Value earlier) {
+			return this.key.equals("pulse");
+		}
 
 		@Override
 		public @Nullable DiskNeed diskNeed() {

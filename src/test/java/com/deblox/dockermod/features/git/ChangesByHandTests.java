@@ -181,8 +181,8 @@ class ChangesByHandTests extends AbstractFollowingTests {
 	@ValueSource(strings = { "created", "" })
 	void fixDeploysAfterFirstDeploysThatHaveStartedNothing(String state) {
 		setReplica("");
-		this.store.connect(
-				GitSource.read(SHOP, JsonMapper.shared().readTree("{\"url\": \"git@host:shop\"}"), Caller.TOKEN));
+		this.store
+			.connect(GitSource.read(SHOP, JsonMapper.shared().readTree("{\"url\": \"git@host:shop\"}"), Caller.TOKEN));
 		this.build = () -> false;
 		round("a");
 		setReplica(state);
