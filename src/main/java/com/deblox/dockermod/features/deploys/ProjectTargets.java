@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -15,7 +14,6 @@ import com.deblox.dockermod.core.projects.ProjectEntry;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.server.security.RoleRights;
-import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlaces places) {
 
-	/** An owner becomes the name of a caller, which nodes send to each other. */
-	private static final Pattern OWNER = Pattern.compile("(?!~|@$)[^/,\\p{Cntrl}]{0,255}");
-
 	/**
 	 * Chooses the owner.
 	 * @param owner as the client has typed it, or {@code null}
@@ -36,7 +31,7 @@ record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlac
 			RequestContext context) {
 		checkUse(context);
 		Caller caller = context.caller();
-		String meant = (owner != null) ? checked(owner, caller) : findOwner(name, purpose, caller);
+		String meant = (owner != null) ? ProjectId.readOwner(owner, caller) : findOwner(name, purpose, caller);
 		if (owner != null && purpose == ProjectTarget.Purpose.USE) {
 			this.directory.choose(name, meant, caller, (entry) -> true);
 		}
@@ -49,22 +44,6 @@ record ProjectTargets(RoleRights rights, ProjectDirectory directory, ProjectPlac
 
 	void checkUse(RequestContext context) {
 		this.rights.checkUse(context, Projects.USE);
-	}
-
-	/**
-	 * Reads an owner that a client has typed, and refuses one for whom it may not act.
-	 */
-	private static String checked(String typed, Caller caller) {
-		String owner = ProjectName.readOwner(typed);
-		if (!caller.owns(owner)) {
-			throw new EngineException(ErrorCode.FORBIDDEN, null,
-					caller.name() + " may not use the projects of another owner: name yourself, or one of your groups");
-		}
-		if (caller.isAdmin() && !OWNER.matcher(owner).matches()) {
-			throw BadRequests.badRequest("The owner is \"" + BadRequests.shown(owner)
-					+ "\": name a user, a group after @, or - for the administrators");
-		}
-		return owner;
 	}
 
 	private String findOwner(String name, ProjectTarget.Purpose purpose, Caller caller) {

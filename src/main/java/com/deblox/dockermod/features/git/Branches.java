@@ -5,15 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -26,7 +23,6 @@ import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
-import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -36,9 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Branches implements ProblemSource {
 
 	private static final int MOST = 100;
-
-	/** An owner becomes the name of a caller, which nodes send to each other. */
-	private static final Pattern OWNER = Pattern.compile("(?!~|@$)[^/,\\p{Cntrl}]{0,255}");
 
 	private final GitStore store;
 
@@ -58,19 +51,31 @@ public final class Branches implements ProblemSource {
 		this.clock = clock;
 	}
 
-	/** Returns the project that a client means. */
-	ProjectName choose(String name, @Nullable String typed, Caller caller) {
+	/** Returns the project that a client would deploy. */
+	ProjectName chooseNew(String name, @Nullable String typed, Caller caller) {
 		ProjectId.of(name, caller, "");
-		String owner = (typed != null) ? ProjectName.readOwner(typed) : this.states.directory().ownerFor(name, caller);
-		if (!caller.owns(owner)) {
-			throw new EngineException(ErrorCode.FORBIDDEN, null,
-					caller.name() + " may not use the projects of another owner: name yourself, or one of your groups");
+		return new ProjectName(
+				(typed != null) ? ProjectId.readOwner(typed, caller) : this.states.directory().ownerFor(name, caller),
+				name);
+	}
+
+	/** Prefers the client's own project to the followed one of another owner. */
+	ProjectName choose(String name, @Nullable String typed, Caller caller) {
+		ProjectName own = chooseNew(name, typed, caller);
+		List<String> owners = this.store.all()
+			.stream()
+			.map((one) -> one.source().project())
+			.filter((project) -> project.name().equals(name) && caller.owns(project.owner()))
+			.map(ProjectId::owner)
+			.toList();
+		if (typed != null || owners.isEmpty() || owners.contains(own.owner())
+				|| !this.states.directory().withRecords(own).isEmpty()) {
+			return own;
 		}
-		if (!OWNER.matcher(owner).matches()) {
-			throw BadRequests.badRequest("The owner is \"" + BadRequests.shown(owner)
-					+ "\": name a user, a group after @, or - for the administrators");
+		if (owners.size() > 1) {
+			throw DataHost.refusal("Several owners have a project " + name + ": " + ProjectName.askForOwner(owners));
 		}
-		return new ProjectName(owner, name);
+		return new ProjectName(owners.getFirst(), name);
 	}
 
 	List<Shown> list(Caller caller) {

@@ -54,7 +54,7 @@ class GitController {
 		if (preview) {
 			ObservedRequests.onlyReads(request);
 		}
-		return this.branches.connect(project(name, owner, request), node,
+		return this.branches.connect(audited(this.branches.chooseNew(name, owner, context.caller()), request), node,
 				JsonBodies.read(request.getInputStream(), context.caller()), preview, context);
 	}
 
@@ -87,9 +87,12 @@ class GitController {
 	private ProjectName project(String name, @Nullable String owner, HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
 		this.rights.checkUse(context, USE);
-		ProjectName project = this.branches.choose(name, owner, context.caller());
+		return audited(this.branches.choose(name, owner, context.caller()), request);
+	}
+
+	private static ProjectName audited(ProjectName project, HttpServletRequest request) {
 		ObservedRequests.about(request, (subjects) -> subjects
-			.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", project.owner(), "")));
+			.add(new Subject(Subject.Kind.PROJECT, project.name(), "", project.name(), "", "", project.owner(), "")));
 		return project;
 	}
 

@@ -6,6 +6,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.core.projects.ProjectId;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -149,6 +150,26 @@ class FollowingTests extends AbstractFollowingTests {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> branches().choose("shop", "-", alice));
 		assertThat(GitSource.callerOf("@team").owners()).containsOnly("@team");
 		assertThat(GitSource.callerOf("@team").isAdmin()).isFalse();
+	}
+
+	@Test
+	void administratorFindsTheOneUserWhoseProjectFollowsABranch() {
+		connect("blog", "alice");
+		connect("shop", "alice");
+		assertThat(branches().choose("blog", null, Caller.TOKEN).key()).isEqualTo("alice/blog");
+		assertThat(branches().choose("blog", "-", Caller.TOKEN).key()).isEqualTo("blog");
+		assertThat(branches().choose("blog", null, Caller.ofOwner("bob")).key()).isEqualTo("bob/blog");
+		this.store.forget(SHOP.projectName());
+		assertThat(branches().choose("shop", null, Caller.TOKEN)).as("the administrators have deployed one")
+			.isEqualTo(SHOP.projectName());
+		connect("blog", "bob");
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> branches().choose("blog", null, Caller.TOKEN))
+			.withMessageContaining("--owner");
+	}
+
+	private void connect(String name, String owner) {
+		this.store.connect(GitSource.read(new ProjectId(name, owner, "a"),
+				JsonMapper.shared().readTree("{\"url\": \"git@host:shop\"}"), Caller.TOKEN));
 	}
 
 }
