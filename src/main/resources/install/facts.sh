@@ -135,6 +135,9 @@ docker_facts() {
   for folder in /usr/local/lib /usr/local/libexec /usr/lib /usr/libexec; do
     answer=$("$folder/docker/cli-plugins/docker-compose" version --short) && echo "compose=$answer" && break
   done
+  for folder in /usr/local/lib /usr/local/libexec /usr/lib /usr/libexec; do
+    [ -x "$folder/docker/cli-plugins/docker-buildx" ] && echo buildx=yes && break
+  done
 }
 
 # Prints the packages that the server needs beside Docker's daemon and compose.
@@ -158,7 +161,7 @@ package_facts() {
   done
   # For a mirror that does not answer, apt only warns.
   quote apt-error "$answer"
-  for package in docker.io docker-cli docker-buildx docker-compose-plugin docker-compose-v2 docker-compose git openssh-client $(missing_tools); do
+  for package in docker.io docker-cli docker-buildx docker-buildx-plugin docker-compose-plugin docker-compose-v2 docker-compose git openssh-client $(missing_tools); do
     [ -z "$(version_of "$package")" ] || continue
     if touches_docker "$package"; then
       echo "restarts-docker=$package"

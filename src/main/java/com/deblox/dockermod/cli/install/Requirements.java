@@ -24,6 +24,13 @@ record Requirements(Facts server) {
 		if (!hasDocker()) {
 			packages.addAll(List.of("docker.io", "docker-cli", "docker-buildx", "apparmor"));
 		}
+		else if (!this.server.has("buildx")) {
+			// without it, compose 5 takes the classic builder, which lacks RUN --mount
+			Stream.of("docker-buildx-plugin", "docker-buildx")
+				.filter((name) -> this.server.has("offer." + name))
+				.findFirst()
+				.ifPresent(packages::add);
+		}
 		findComposePackage().ifPresent(packages::add);
 		packages.addAll(List.of("ca-certificates", "iptables", "zstd", "sqlite3", "restic", "git", "openssh-client"));
 		packages.addAll(this.server.all("lacks"));

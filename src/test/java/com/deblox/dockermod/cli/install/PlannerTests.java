@@ -74,6 +74,9 @@ class PlannerTests {
 			offer.docker-cli=;offer.docker-compose-v2=2.37.1+ds1     | docker.io docker-compose-v2
 			docker=29.1.0;offer.docker-compose-plugin=5.0.1-1~debian | docker-compose-plugin
 			docker=26.1.5;compose=2.26.1;lacks=docker-cli            | docker-cli
+			docker=26.1.5;offer.docker-buildx=0.13                   | docker-buildx docker-compose
+			docker=26.1.5;buildx=yes;offer.docker-buildx=0.13        | docker-compose
+			docker=29.1.0;compose=5.0.1;offer.docker-buildx=0.13;offer.docker-buildx-plugin=0.30 | docker-buildx-plugin
 			docker=20.10.24+dfsg1;compose=v2.26.1                    | ''
 			""")
 	void planInstallsOnlyWhatIsMissing(String facts, String packages) {
