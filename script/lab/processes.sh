@@ -3,13 +3,13 @@
 # inherit it. So the lab finds all of them, even if the script that started them was killed.
 
 # Starts a program on a host: in its network namespace, with its host name, and detached from this terminal. $3 is the name
-# of the log and of the pid file.
+# of the log and of the pid file. It gets no proxy of this machine, but the one that a test names in DOCKERMOD_LAB_PROXY.
 # shellcheck disable=SC2016 # the inner shell expands them
 spawn() {
   local host=$1 folder=$2 name=$3
   shift 3
   setsid env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY -C "$folder" DOCKERMOD_LAB_PART="$MARK/$host" \
-    nsenter --net="$(netns_file "$host")" unshare --uts \
+    ${DOCKERMOD_LAB_PROXY:+"HTTPS_PROXY=$DOCKERMOD_LAB_PROXY"} nsenter --net="$(netns_file "$host")" unshare --uts \
     bash -c 'hostname "$0" && exec "$@"' "$host" "$@" </dev/null >>"$folder/$name.log" 2>&1 9>&- &
   remember_process $! "$folder/$name.pid"
 }

@@ -42,6 +42,11 @@ public final class Lab {
 		return execute(command);
 	}
 
+	/** Restarts a node with {@code HTTPS_PROXY}, until its next start. */
+	public void restartWithProxy(String node, String proxy) {
+		execute(List.of("env", "DOCKERMOD_LAB_PROXY=" + proxy, SCRIPT.toString(), "restart", node));
+	}
+
 	/**
 	 * Starts a node with another build than the others'.
 	 * @param build the folder of its application

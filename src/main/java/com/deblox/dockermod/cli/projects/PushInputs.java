@@ -43,7 +43,7 @@ final class PushInputs {
 
 	private static Stream<Path> pathsOf(LocalProject project) {
 		return Stream
-			.of(List.of(project.directory()), project.composeFiles(), project.envFiles(),
+			.of(List.of(project.directory().resolve(".env")), project.composeFiles(), project.envFiles(),
 					new ComposeSources(project).files().keySet(), ProjectMounts.all(project).keySet(),
 					ComposeService.allOf(project.model())
 						.filter((service) -> service.has("build"))

@@ -181,7 +181,7 @@ final class Checker {
 			RunOutput output) {
 		boolean isDeployed = false;
 		try {
-			Optional.ofNullable(refusal).ifPresent(output::print);
+			Stream.ofNullable(refusal).flatMap(String::lines).forEach(output::print);
 			isDeployed = refusal == null && helper.deploy(source, output::print);
 		}
 		catch (EngineException | DaemonError ex) {

@@ -23,11 +23,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A container that runs the commands of {@code git.sh}. It has this host's programs, so
- * no image must be published. It has no capabilities, and writes only to its memory.
+ * no image must be published. It has no capabilities, and writes only to its memory. One
+ * that talks to a git server is in the host's network, where it has the host's name
+ * servers and its way to a proxy. One that reads the files of a commit is not, so that a
+ * compose file cannot reach what listens on the host's loopback.
  */
 final class GitContainer implements GitHelper.Shell {
 
 	private static final String SOCKET = "/run/node.sock";
+
+	private static final String HELPER = "The helper of the branch";
 
 	private static final String JAVA = System.getProperty("java.home");
 
@@ -47,19 +52,23 @@ final class GitContainer implements GitHelper.Shell {
 
 	private final HelperContainer container;
 
+	private final String work;
+
 	private final List<String> names;
 
 	private final Runnable end;
 
-	private GitContainer(HelperContainer container, List<String> names, Runnable end) {
+	private GitContainer(HelperContainer container, String work, List<String> names, Runnable end) {
 		this.container = container;
+		this.work = work;
 		this.names = names;
 		this.end = end;
 	}
 
 	/**
 	 * Starts a helper.
-	 * @param files further files of the host, by their paths in the helper
+	 * @param files those of a deploy, by their paths in the helper. Without any, it talks
+	 * to git servers
 	 * @param end removes it
 	 */
 	static GitContainer start(DataHost host, String work, Map<String, Path> files, Runnable end) {
@@ -68,12 +77,17 @@ final class GitContainer implements GitHelper.Shell {
 		spec.putArray("Cmd").add("bash").add("-c").add("sleep infinity & wait");
 		spec.withArrayProperty("Env").add("SCRIPT=" + readScript());
 		ObjectNode config = spec.putObject("HostConfig")
-			.put("NetworkMode", "bridge")
 			.put("ReadonlyRootfs", true)
 			.put("Memory", MEMORY)
 			.put("PidsLimit", MOST_PROCESSES);
-		List<String> names = HostNames.read();
-		names.forEach(config.putArray("ExtraHosts")::add);
+		List<String> names = HostNames.readSettings();
+		if (files.isEmpty()) {
+			// with userns-remap, Docker shares no network with a remapped container
+			config.put("NetworkMode", "host").put("UsernsMode", "host");
+		}
+		else {
+			HostNames.read().forEach(config.put("NetworkMode", "bridge").putArray("ExtraHosts")::add);
+		}
 		config.putArray("CapDrop").add("ALL");
 		config.putArray("SecurityOpt").add("no-new-privileges");
 		config.putObject("Tmpfs").put("/etc", "uid=65534,size=1m").put("/tmp", "exec,uid=65534,size=600m");
@@ -86,8 +100,8 @@ final class GitContainer implements GitHelper.Shell {
 			.put("Target", target)
 			.put("ReadOnly", true));
 		try {
-			return new GitContainer(HelperContainer.start(HelperContainer.of(host, work, "git"), work, spec), names,
-					end);
+			HelperContainer helper = HelperContainer.of(host, work, files.isEmpty() ? "git" : "push");
+			return new GitContainer(HelperContainer.start(helper, work, spec), work, names, end);
 		}
 		catch (DaemonError ex) {
 			throw DataHost.refusal(host.name() + " cannot start a helper with its own programs (" + ex.getMessage()
@@ -132,14 +146,32 @@ final class GitContainer implements GitHelper.Shell {
 	@Override
 	public boolean isUsable() {
 		ContainerDetails found = this.container.host().client().find(this.container.name());
-		return found != null && found.hasProcess() && this.names.equals(HostNames.read());
+		return found != null && found.hasProcess() && this.names.equals(HostNames.readSettings());
 	}
 
 	@Override
 	public String run(List<String> words, String input) {
-		return input.isEmpty() ? open(false, words, "Git").text() : open(true, words, "Git")
-			.feed(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), (bytes) -> {
-			});
+		return input.isEmpty() ? open(false, words, HELPER).explainingItself().text()
+				: feed(words, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	private String feed(List<String> words, InputStream input) {
+		return open(true, words, HELPER).explainingItself().feed(input, (bytes) -> {
+		});
+	}
+
+	@Override
+	public String fetch(List<String> words, String input) {
+		DataHost host = this.container.host();
+		HelperContainer helper = HelperContainer.of(host, this.work, "git");
+		try (helper) {
+			GitContainer online = start(host, this.work, Map.of(), helper::close);
+			String commit = online.run(words, input);
+			try (HelperCommand files = online.open(false, List.of("pack"), HELPER)) {
+				feed(List.of("unpack"), files);
+			}
+			return commit;
+		}
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,23 +51,23 @@ record GitHelper(Shell shell) implements AutoCloseable {
 
 	/** Returns the newest commit of the branch. */
 	String head(GitSource source) {
-		return signedIn("head", source);
+		return signedIn(this.shell::run, "head", source);
 	}
 
 	/** Checks the branch out, and returns its commit. */
 	String fetch(GitSource source) {
-		return signedIn("fetch", source);
+		return signedIn(this.shell::fetch, "fetch", source);
 	}
 
 	/** The credentials go through the input, which no event and no inspect shows. */
-	private String signedIn(String command, GitSource source) {
+	private String signedIn(BiFunction<List<String>, String, String> run, String command, GitSource source) {
 		GitSource.Access access = source.access();
 		String lines = Stream
 			.of(access.key(), access.hostKeys(), access.token(), access.authority(), variable("HTTPS_PROXY"),
 					variable("NO_PROXY"))
 			.map((part) -> Base64.getEncoder().encodeToString(part.getBytes(StandardCharsets.UTF_8)) + "\n")
 			.collect(Collectors.joining());
-		return readCommit(this.shell.run(List.of(command, source.url(), source.branch()), lines), source.branch());
+		return readCommit(run.apply(List.of(command, source.url(), source.branch()), lines), source.branch());
 	}
 
 	static String readCommit(String output, String branch) {
@@ -126,6 +127,12 @@ record GitHelper(Shell shell) implements AutoCloseable {
 
 		/** Returns the output of a command, or throws with its errors. */
 		String run(List<String> words, String input);
+
+		/**
+		 * Runs the command {@code fetch} where the server can be reached, and checks its
+		 * commit out here.
+		 */
+		String fetch(List<String> words, String input);
 
 		/** Starts a long command. Its output throws at the end if it has failed. */
 		InputStream start(List<String> words);

@@ -42,7 +42,7 @@ record GitSource(String id, ProjectId project, String by, String url, String bra
 	/** Reads the body of a request. */
 	static GitSource read(ProjectId project, JsonNode body, Caller by) {
 		String url = body.path("url").asString("");
-		boolean isSsh = GitAddress.parse(url).isSsh();
+		boolean isSsh = GitAddress.read(url).isSsh();
 		String branch = body.path("branch").asString("main");
 		if (!BRANCH.matcher(branch).matches()) {
 			throw BadRequests.badRequest("The branch is \"" + BadRequests.shown(branch) + "\": name one such as main");

@@ -27,12 +27,21 @@ final class HostNames {
 
 	/** Returns values for {@code ExtraHosts}. */
 	static List<String> read() {
+		return parse(readFile("/etc/hosts"));
+	}
+
+	/** Returns the texts that Docker copies only when it starts a container. */
+	static List<String> readSettings() {
+		return List.of(readFile("/etc/hosts"), readFile("/etc/resolv.conf"));
+	}
+
+	private static String readFile(String path) {
 		try {
-			return parse(Files.readString(Path.of("/etc/hosts"), StandardCharsets.ISO_8859_1));
+			return Files.readString(Path.of(path), StandardCharsets.ISO_8859_1);
 		}
 		catch (IOException ex) {
 			// then the host's own programs know no such names, either
-			return List.of();
+			return "";
 		}
 	}
 

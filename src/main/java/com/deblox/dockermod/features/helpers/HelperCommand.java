@@ -62,6 +62,8 @@ public final class HelperCommand extends ProducedStream {
 
 	private static final int LONGEST_ERROR = 600;
 
+	private static final int LONGEST_EXPLANATION = 16_000;
+
 	private static final int KILLED = 137;
 
 	private static final int PIECE = 64 * 1024;
@@ -92,6 +94,8 @@ public final class HelperCommand extends ProducedStream {
 
 	/** Takes the place of {@link #SILENCE}, if it is set. */
 	private volatile @Nullable Limit limit;
+
+	private volatile boolean explainsItself;
 
 	HelperCommand(DataHost host, String container, boolean hasInput, List<String> arguments) {
 		this(host, container, hasInput, arguments, null);
@@ -148,6 +152,12 @@ public final class HelperCommand extends ProducedStream {
 	/** Lets the command be silent, and aborts it after some time in all. */
 	public HelperCommand within(Limit limit) {
 		this.limit = limit;
+		return this;
+	}
+
+	/** Lets the command's errors be the whole message if it exits with 1. */
+	public HelperCommand explainingItself() {
+		this.explainsItself = true;
 		return this;
 	}
 
@@ -285,10 +295,11 @@ public final class HelperCommand extends ProducedStream {
 	/** The first error of the script is the cause, but other programs print notices. */
 	private void noteError(byte[] bytes, int length) {
 		this.errors.write(bytes, 0, length);
-		if (this.errors.size() > LONGEST_ERROR) {
+		int most = this.explainsItself ? LONGEST_EXPLANATION : LONGEST_ERROR;
+		if (this.errors.size() > most) {
 			byte[] all = this.errors.toByteArray();
 			this.errors.reset();
-			this.errors.write(all, (this.title == null) ? 0 : all.length - LONGEST_ERROR, LONGEST_ERROR);
+			this.errors.write(all, (this.title == null) ? 0 : all.length - most, most);
 		}
 	}
 
@@ -304,6 +315,9 @@ public final class HelperCommand extends ProducedStream {
 			exec = this.host.get("exec", this.id, "json");
 		}
 		int code = exec.path("ExitCode").asInt(0);
+		if (code == 1 && this.explainsItself && this.errors.size() > 0) {
+			throw DataHost.refusal(this.errors.toString(StandardCharsets.UTF_8).strip());
+		}
 		if (code != 0) {
 			String error = this.errors.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s*\n", "; ");
 			if (this.title != null) {

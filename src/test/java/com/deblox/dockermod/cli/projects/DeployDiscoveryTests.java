@@ -85,7 +85,7 @@ class DeployDiscoveryTests {
 		this.user.write("../db/db.env", "A=1");
 		Files.createSymbolicLink(this.user.project.resolve("current"), this.user.write("../conf/v1", ""));
 		assertThat(this.user.deploy("--list-inputs").out().lines().map((line) -> line.replaceFirst(".*/my work/", "")))
-			.contains("shop", "app", "images/Web", "lib", "conf/v1", "tools", "db/compose.yaml", "db/db.env");
+			.contains("shop/.env", "app", "images/Web", "lib", "conf/v1", "tools", "db/compose.yaml", "db/db.env");
 		assertThat(this.user.deploys).isEmpty();
 	}
 

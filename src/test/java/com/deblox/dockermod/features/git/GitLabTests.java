@@ -38,6 +38,27 @@ class GitLabTests extends LabTests {
 
 	private static final String IDLE = "image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}";
 
+	/** Notes the requests in a file, and tunnels each to one server. */
+	private static final String PROXY = """
+			my $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:3128", Listen => 8, ReuseAddr => 1) or die;
+			open STDOUT, ">", $ARGV[0];
+			open STDERR, ">&STDOUT";
+			$| = 1;
+			exit if fork;
+			alarm 300;
+			while (my $client = $server->accept) {
+			  next if fork;
+			  close $server;
+			  while (<$client>) { last if /^\\r$/; print }
+			  my $git = IO::Socket::INET->new($ARGV[1]);
+			  syswrite $client, "HTTP/1.1 200 OK\\r\\n\\r\\n";
+			  my ($from, $to) = fork() ? ($client, $git) : ($git, $client);
+			  syswrite $to, $_ while sysread $from, $_, 4096;
+			  shutdown $to, 1;
+			  exit;
+			}
+			""";
+
 	@TempDir
 	Path folder;
 
@@ -125,6 +146,43 @@ class GitLabTests extends LabTests {
 		this.server.push("app/compose.yaml", COMPOSE + "    privileged: true\n");
 		assertThat(run(1, "git", "check", "--owner", "alice").out()).containsIgnoringCase("privileged");
 		assertThat(branch().toString()).doesNotContain(GitServer.TOKEN);
+	}
+
+	@Test
+	@Tag("release-variants")
+	void proxyOnLoopbackIsUsedAndRefusalsAreWhole() throws Exception {
+		this.server.push("app/page", "one");
+		String url = this.server.serveHttps().replace("/shop", "/page");
+		Path requests = this.folder.resolve("requests");
+		lab.run("shell", "node3", "perl", "-MIO::Socket::INET", "-e", PROXY, requests.toString(),
+				url.split("/", -1)[2]);
+		try {
+			lab.restartWithProxy("node3", "http://127.0.0.1:3128");
+			awaitWhole();
+			String body = JsonNodeFactory.instance.objectNode()
+				.put("url", url)
+				.put("path", "app")
+				.put("token", GitServer.TOKEN)
+				.put("authority", Files.readString(this.server.authority()))
+				.toString();
+			assertThat(node1.send("PUT", "/cluster/git/shop?node=node3", body).status()).isEqualTo(200);
+			run(0, "git", "check");
+			assertThat(inWeb("cat /page")).isEqualTo("one");
+			assertThat(requests).content().contains("CONNECT ");
+
+			this.server.push("app/.gitattributes", "page filter=git-crypt\n");
+			assertThat(run(1, "git", "check").out()).contains("app/page (filter=git-crypt)");
+			this.server.git("rm", "-q", "app/.gitattributes");
+			this.server.push("app/compose.yaml", COMPOSE.replace("./page:", "${UPLOAD_LOCATION}:")
+					+ "    environment: ['A=$A1 $A2 $A3 $A4 $A5 $A6 $A7 $A8 $A9']\n");
+			assertThat(run(1, "git", "check").out())
+				.contains("\nWarning: The \"UPLOAD_LOCATION\" variable is not set", "\ninvalid spec")
+				.doesNotContain("Git ended", "level=");
+		}
+		finally {
+			lab.run("restart", "node3");
+			awaitWhole();
+		}
 	}
 
 	@Test

@@ -51,6 +51,8 @@ public final class GitServer implements AutoCloseable {
 
 	private @Nullable HttpsServer https;
 
+	private volatile String login = "git:" + TOKEN;
+
 	GitServer(Path folder, String address) throws IOException {
 		this.folder = folder;
 		this.address = address;
@@ -96,8 +98,18 @@ public final class GitServer implements AutoCloseable {
 	 * Starts the ssh server with a new host key, and returns the repository's address.
 	 */
 	String serveSsh() throws IOException {
+		return serveSsh(SshServer.createKey(Files.createTempDirectory(this.folder, "host")), "+ssh-ed25519");
+	}
+
+	/** Starts an ssh server that knows only RSA, as that of Azure DevOps. */
+	String serveSshWithRsa() throws IOException {
+		Path key = this.folder.resolve("rsa");
+		Lab.execute(List.of("ssh-keygen", "-q", "-t", "rsa", "-b", "2048", "-N", "", "-f", key.toString()));
+		return serveSsh(key, "rsa-sha2-256,rsa-sha2-512");
+	}
+
+	private String serveSsh(Path key, String algorithms) throws IOException {
 		stopSsh();
-		Path key = SshServer.createKey(Files.createTempDirectory(this.folder, "host"));
 		String user = System.getProperty("user.name");
 		if (user.equals("root")) {
 			Files.createDirectories(Path.of("/run/sshd"));
@@ -105,7 +117,8 @@ public final class GitServer implements AutoCloseable {
 		this.sshd = new ProcessBuilder(SSHD.toString(), "-D", "-f", "/dev/null", "-h", key.toString(), "-o",
 				"ListenAddress=" + this.address + ":" + this.sshPort, "-o",
 				"AuthorizedKeysFile=" + this.folder.resolve("keys"), "-o", "AuthenticationMethods=publickey", "-o",
-				"StrictModes=no", "-o", "UsePAM=" + (user.equals("root") ? "yes" : "no"), "-o", "PidFile=none")
+				"StrictModes=no", "-o", "UsePAM=" + (user.equals("root") ? "yes" : "no"), "-o", "PidFile=none", "-o",
+				"PubkeyAcceptedAlgorithms=" + algorithms)
 			.start();
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
@@ -151,9 +164,36 @@ public final class GitServer implements AutoCloseable {
 		return "https://" + this.address + ":" + server.getAddress().getPort() + "/shop";
 	}
 
+	/** Sets the only {@code user:token} that HTTPS accepts. */
+	void demand(String login) {
+		this.login = login;
+	}
+
+	/** Has further repositories, which answer as the hosted ones of their names do. */
+	private static boolean answerAsProvider(HttpExchange exchange) throws IOException {
+		String own = "https://" + exchange.getRequestHeaders().getFirst("Host");
+		String refs = "/info/refs?service=git-upload-pack";
+		String name = exchange.getRequestURI().getPath().split("/", -1)[1];
+		String location = Map
+			.of("page", own + "/page.git" + refs, "renamed", "/shop" + refs, "transferred",
+					own + "/other/shop.git" + refs, "sign-in", own + "/_signin?realm=git")
+			.get(name);
+		if (location != null) {
+			exchange.getResponseHeaders().add("Location", location);
+		}
+		int status = (location != null) ? 301 : Map.of("no-scope", 403, "hidden", 404).getOrDefault(name, 0);
+		if (status != 0) {
+			exchange.sendResponseHeaders(status, -1);
+		}
+		return status != 0;
+	}
+
 	private void answer(HttpExchange exchange) throws IOException {
 		try (exchange) {
-			String login = Base64.getEncoder().encodeToString(("git:" + TOKEN).getBytes(StandardCharsets.UTF_8));
+			if (answerAsProvider(exchange)) {
+				return;
+			}
+			String login = Base64.getEncoder().encodeToString(this.login.getBytes(StandardCharsets.UTF_8));
 			if (!("Basic " + login).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
 				exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"git\"");
 				exchange.sendResponseHeaders(401, -1);
@@ -162,7 +202,8 @@ public final class GitServer implements AutoCloseable {
 			ProcessBuilder backend = new ProcessBuilder("git", "http-backend");
 			backend.environment()
 				.putAll(Map.of("GIT_PROJECT_ROOT", this.folder.toString(), "GIT_HTTP_EXPORT_ALL", "1", "REQUEST_METHOD",
-						exchange.getRequestMethod(), "PATH_INFO", exchange.getRequestURI().getPath(), "QUERY_STRING",
+						exchange.getRequestMethod(), "PATH_INFO",
+						exchange.getRequestURI().getPath().replace("/page.git/", "/shop/"), "QUERY_STRING",
 						Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""), "CONTENT_TYPE",
 						"application/x-git-upload-pack-request"));
 			Process process = backend.redirectError(ProcessBuilder.Redirect.DISCARD).start();

@@ -23,6 +23,7 @@ class GitSourceTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			git@git.example.com:team/shop.git     | true  | git.example.com | 22
 			ssh://git@[fd00::1]:2222/~ann/shop    | true  | fd00::1         | 2222
+			git@ssh.dev.azure.com:v3/o/A%20B/shop | true  | ssh.dev.azure.com | 22
 			https://ann@git.example.com/team/shop | false | git.example.com | 443
 			""")
 	void parseFindsTheServer(String url, boolean isSsh, String host, int port) {
@@ -52,6 +53,22 @@ class GitSourceTests {
 	void readRefusesWithoutShowingAPassword(String field, String value) {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> read(field, value))
 			.withMessageNotContaining("hunter2");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			https://github.com/team/shop                  | /tree/main/app
+			https://github.com/team/shop                  | ?tab=readme
+			https://gitlab.com/team/group/shop            | /-/tree/main?ref_type=heads
+			https://bitbucket.org/team/shop               | /src/main/
+			https://git.example.com:3000/team/shop        | /src/branch/main
+			https://dev.azure.com/org/My%20Team/_git/shop | ?path=/app&version=GBmain
+			""")
+	void readNamesTheRepositoryOfAPage(String repository, String page) {
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> read("url", repository + page))
+			.withMessageContaining("connect " + repository + ",");
+		assertThat(read("url", repository).url()).isEqualTo(repository);
+		assertThat(read("url", repository + "/").url()).startsWith(repository);
 	}
 
 	@Test

@@ -14,10 +14,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.lab.Lab;
 
 /**
  * Runs the real {@code git.sh} without a container. In the place of a deploy, it reads
  * the file {@code page} of the checkout, and takes its further paths from {@code inputs}.
+ * It fails with the file {@code errors}, if there is one.
  *
  * @param home stands for the helper's {@code /tmp}
  */
@@ -61,6 +63,20 @@ record LocalGitShell(Path home, Consumer<String> deployed) implements GitHelper.
 	}
 
 	@Override
+	public String fetch(List<String> words, String input) {
+		try {
+			Path online = Files.createTempDirectory(this.home, "online");
+			String commit = new LocalGitShell(online, this.deployed).run(words, input);
+			Lab.execute(List.of("bash", "-o", "pipefail", "-c", "TMPDIR=$1 bash $0 pack | TMPDIR=$2 bash $0 unpack",
+					"src/main/resources/git.sh", online.toString(), this.home.toString()));
+			return commit;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	@Override
 	public InputStream start(List<String> words) {
 		this.deployed.accept(run(words, ""));
 		return new ByteArrayInputStream(new byte[0]);
@@ -68,7 +84,8 @@ record LocalGitShell(Path home, Consumer<String> deployed) implements GitHelper.
 
 	@Override
 	public List<String> dockermod() {
-		return List.of("sh", "-c", "if [ $2 = --list-inputs ]; then xargs realpath -m <inputs; else cat page; fi",
+		return List.of("sh", "-c",
+				"if [ -f errors ]; then cat errors >&2; false; elif [ $2 = --list-inputs ]; then xargs realpath -m <inputs; else cat page; fi",
 				"sh");
 	}
 

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -217,6 +218,82 @@ class RepositoryTests extends AbstractFollowingTests {
 				GitSource.read(SHOP, body().put("token", GitServer.TOKEN).put("authority", authority), Caller.TOKEN));
 		round("a");
 		assertThat(this.deployed).containsExactly("one", "two");
+	}
+
+	@Test
+	void serverThatKnowsOnlyRsaGetsSuchAKey() throws IOException {
+		assertThat(this.store.get(SHOP.projectName()).source().access().publicKey()).startsWith("ssh-ed25519 ");
+		this.url = this.server.serveSshWithRsa();
+		GitSource.Access access = newHelper().prepare(GitAddress.parse(this.url));
+		this.server.allow(access.publicKey());
+		this.server.push("app/page", "two");
+		this.store.connect(GitSource.read(SHOP, body(), Caller.TOKEN).with(access));
+		round("a");
+		assertThat(this.deployed).containsExactly("one", "two");
+	}
+
+	@Test
+	void addressesAndTokensOfProvidersWorkOrTheErrorSaysWhatToType() throws IOException, GeneralSecurityException {
+		String host = this.server.serveHttps().replaceAll("https://|/shop", "");
+		String head = this.server.git("rev-parse", "HEAD");
+		for (String row : """
+				HOST/page             | git:a                              | a      |
+				ann@HOST/page/        | ann:a                              | a      |
+				ann@HOST/shop         | x-token-auth:ATCTTa                | ATCTTa |
+				HOST/shop             | x-bitbucket-api-token-auth:ATATTa  | ATATTa |
+				a%40b.test@HOST/shop  | a@b.test:a                         | a      |
+				gitlab+t-1@HOST/page  | gitlab+t-1:gldt-a                  | gldt-a |
+				HOST/page             | gitlab+t-1:gldt-a                  | gldt-a | connect https://USER@HOST/page.git
+				ann@HOST/shop         | ann:a                              |        | send a token that may read it
+				HOST/no-scope         | git:a                              | a      | a token whose scope
+				HOST/hidden           | git:a                              | a      | may read this repository
+				HOST/renamed          | git:a                              | a      | moved, so connect https://HOST/shop
+				HOST/transferred      | git:a                              | a      | moved, so connect https://HOST/other/shop.git
+				HOST/sign-in          | git:a                              | a      | offers for a clone, and send a token
+				"""
+			.replace("HOST", host)
+			.lines()
+			.toList()) {
+			String[] cells = row.split(" *\\| *", -1);
+			this.server.demand(cells[1]);
+			GitSource source = GitSource.read(SHOP,
+					body().put("url", "https://" + cells[0])
+						.put("token", cells[2])
+						.put("authority", Files.readString(this.server.authority())),
+					Caller.TOKEN);
+			GitHelper helper = newHelper();
+			if (cells[3].isEmpty()) {
+				assertThat(List.of(helper.head(source), helper.fetch(source))).as(row).containsOnly(head);
+			}
+			else {
+				assertThatExceptionOfType(EngineException.class).as(row)
+					.isThrownBy(() -> helper.head(source))
+					.withMessageContaining(cells[3]);
+			}
+		}
+	}
+
+	@Test
+	void onlyANeededFileWithAFilterIsRefusedByName() throws IOException {
+		Files.writeString(this.server.file("src/db password"), "encrypted");
+		this.server.push(".gitattributes", "db?password filter=git-crypt\npage filter=nbstripout\n");
+		assertRefused("src/db password (filter=git-crypt)");
+		assertThat(problems().getFirst()).doesNotContain("nbstripout");
+		this.server.push("src/.gitattributes", "* -filter\n");
+		round("a");
+		assertThat(this.deployed).containsExactly("one", "one");
+	}
+
+	@Test
+	void errorOfComposeIsWholeAndNamesTheFilesThatCanBeEncrypted() throws IOException {
+		String warning = "time=\"2027-01-05T19:02:13Z\" level=warning msg=\"The \\\"UPLOAD\\\" variable is not set.\"\n";
+		Files.writeString(this.server.file("app/errors"), warning.repeat(20) + "invalid spec:\n  :/data\n");
+		this.server.push(".gitattributes", "page filter=crypt\n");
+		assertRefused("app/page (filter=crypt)");
+		assertThat(this.store.get(SHOP.projectName()).check().attempt().output())
+			.containsOnlyOnce("Warning: The \"UPLOAD\" variable is not set.\n")
+			.contains("invalid spec:\n", ":/data\n")
+			.doesNotContain("level=");
 	}
 
 	@ParameterizedTest
