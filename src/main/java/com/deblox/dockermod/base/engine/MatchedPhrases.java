@@ -47,6 +47,9 @@ public final class MatchedPhrases {
 	/** Ends the error that the history stores of such a deploy. */
 	public static final String ROLLED_BACK = "The deploy is rolled back: all services are as they were";
 
+	/** Begins the line of an objection to a push. Its kind and its text follow. */
+	public static final String OBJECTION = "Objection ";
+
 	private MatchedPhrases() {
 	}
 

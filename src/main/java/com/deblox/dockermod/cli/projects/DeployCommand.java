@@ -260,9 +260,11 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		List<String> missing = isSameFolder ? List.of() : problems;
-		this.accept.check(preview, Map.of(FindingKind.UNDELIVERED_FILE, missing),
-				this.ofPush ? "deploy this commit by hand with %s, and then run 'dockermod git resume'" : "add %s",
-				request);
+		Map<FindingKind, List<String>> own = Map.of(FindingKind.UNDELIVERED_FILE, missing);
+		if (this.ofPush) {
+			this.accept.checkPush(preview, own, this.parent.err());
+		}
+		this.accept.check(preview, own, request);
 		missing.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
 		return preview;
 	}

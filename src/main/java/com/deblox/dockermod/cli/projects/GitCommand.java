@@ -138,7 +138,7 @@ public final class GitCommand implements Runnable {
 			this.parent.environment().readPassword("Press Enter when the repository has the key. ");
 		}
 		try {
-			return follow(run, false);
+			return follow(run, path(run, "check"));
 		}
 		catch (CommandException ex) {
 			throw new CommandException(ex.status(),
@@ -151,15 +151,14 @@ public final class GitCommand implements Runnable {
 
 	@Command(
 			description = "Checks the branch now, deploys a new commit, and shows the output. It fails unless the newest commit is deployed, or needs no deploy.")
-	int check(@Mixin OwnedProjectOption project, @Option(names = "--again",
-			description = "Deploy the newest commit also if it was tried before, or the project is stopped") boolean again,
+	int check(@Mixin OwnedProjectOption project, @Mixin Retry retry,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		ProjectRun run = project.open(this.parent, null);
-		return dryRun ? preview(run, "check") : follow(run, again);
+		return dryRun ? preview(run, "check") : follow(run, retry.addTo(path(run, "check")));
 	}
 
-	private int follow(ProjectRun run, boolean again) {
-		run.follow(path(run, "check").with("again", again), "", JsonNodeFactory.instance.objectNode());
+	private int follow(ProjectRun run, DockerPath check) {
+		run.follow(check, "", JsonNodeFactory.instance.objectNode());
 		return ExitStatus.SUCCESS;
 	}
 
@@ -216,6 +215,29 @@ public final class GitCommand implements Runnable {
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
 		return this.parent.node().exchange(method, path, body, DryRun.TIME);
+	}
+
+	/** The options of {@code check}. */
+	static final class Retry {
+
+		@Option(names = "--again",
+				description = "Deploy the newest commit also if it was tried before, or the project is stopped")
+		private boolean again;
+
+		@Option(names = "--accept", paramLabel = "KIND", split = ",", converter = AcceptOptions.Kinds.class,
+				completionCandidates = AcceptOptions.Kinds.class,
+				description = "Deploy the commit that was tried last again, in spite of the objections of this kind. It fails if the branch has a newer one")
+		private List<String> kinds = new ArrayList<>();
+
+		@Option(names = "--commit", paramLabel = "ID", description = "Accept the objections only for this commit")
+		private @Nullable String commit;
+
+		DockerPath addTo(DockerPath path) {
+			return path.with("again", this.again)
+				.with("accept", this.kinds.isEmpty() ? null : String.join(",", this.kinds))
+				.with("commit", this.commit);
+		}
+
 	}
 
 	/** The options of {@code connect}. */

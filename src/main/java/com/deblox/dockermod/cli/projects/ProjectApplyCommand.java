@@ -88,7 +88,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		ProjectRun run = new ProjectRun(command, this.name);
 		JsonNode check = command.node().exchange("POST", run.path("check", home), draft, DryRun.TIME);
 		printPlan(opened, draft, check, command.out());
-		this.accept.check(check, Map.of(FindingKind.OTHER_PROJECT, findUnknownProject(opened, check)), "add %s", draft);
+		this.accept.check(check, Map.of(FindingKind.OTHER_PROJECT, findUnknownProject(opened, check)), draft);
 		if (this.dryRun) {
 			run.printWarnings(check);
 			return ExitStatus.SUCCESS;

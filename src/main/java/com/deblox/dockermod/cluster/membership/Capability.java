@@ -17,7 +17,8 @@ import com.hazelcast.config.MemberAttributeConfig;
  */
 public enum Capability {
 
-	;
+	/** The check of a branch takes the objections to accept. */
+	GIT_ACCEPT;
 
 	static final Set<Capability> ALL = Set.of(values());
 

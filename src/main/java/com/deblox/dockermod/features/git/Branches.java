@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.labels.ProjectName;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -122,9 +124,12 @@ public final class Branches implements ProblemSource {
 	}
 
 	/** Returns the output of a check, as lines of JSON. */
-	EngineResponse check(ProjectName name, boolean again, RequestContext context) {
-		return send(homeOf(this.store.get(name).source()),
-				DockerPath.of("host", "git", "check").with("project", name.key()).with("again", again),
+	EngineResponse check(ProjectName name, CheckOptions options, RequestContext context) {
+		NodeName home = homeOf(this.store.get(name).source());
+		if (!options.accept().isEmpty()) {
+			this.nodes.get(home.value()).require(Capability.GIT_ACCEPT);
+		}
+		return send(home, options.addTo(DockerPath.of("host", "git", "check").with("project", name.key())),
 				context.privileged());
 	}
 
@@ -172,7 +177,8 @@ public final class Branches implements ProblemSource {
 				source.path(), source.options(), followed.isPaused(), followed.describe(),
 				(check.time() > 0) ? Instant.ofEpochSecond(check.time() / 1000).toString() : null,
 				(last != null) ? last.commit() : null,
-				(last != null) ? last.state().name().toLowerCase(Locale.ROOT) : null, source.access().publicKey(),
+				(last != null) ? last.state().name().toLowerCase(Locale.ROOT) : null,
+				(last != null) ? last.objections() : Map.of(), source.access().publicKey(),
 				source.access().fingerprints().lines().toList());
 	}
 
@@ -196,11 +202,12 @@ public final class Branches implements ProblemSource {
 	 * @param summary what has happened last, for people
 	 * @param commit the last commit whose deploy has begun
 	 * @param state how far that has come
+	 * @param objections the lines of each kind, if objections have stopped it
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Shown(String project, String owner, String by, String url, String branch, String path, List<String> options,
 			boolean paused, String summary, @Nullable String checked, @Nullable String commit, @Nullable String state,
-			String deployKey, List<String> hostKeys) {
+			Map<String, String> objections, String deployKey, List<String> hostKeys) {
 	}
 
 }

@@ -100,7 +100,7 @@ final class CheckTrigger implements AutoCloseable {
 			this.checker.look(followed.source());
 		}
 		else if (settle(name)) {
-			this.checker.check(name, false, new RunOutput(() -> {
+			this.checker.check(name, CheckOptions.NONE, new RunOutput(() -> {
 			}));
 		}
 	}
@@ -122,7 +122,7 @@ final class CheckTrigger implements AutoCloseable {
 	}
 
 	/** Checks now, after any check that runs. It goes on without the client. */
-	RunOutput checkNow(ProjectName name, boolean again, Caller caller) {
+	RunOutput checkNow(ProjectName name, CheckOptions options, Caller caller) {
 		RunOutput output = new RunOutput(this.clients.acquire(caller)::close);
 		this.threads.execute(() -> {
 			try {
@@ -136,7 +136,7 @@ final class CheckTrigger implements AutoCloseable {
 				if (!isHome(this.store.get(name).source()) || !settle(name)) {
 					throw DataHost.refusal("The project has just got another home: try again in a minute");
 				}
-				this.checker.check(name, again, output);
+				this.checker.check(name, options, output);
 			}).orElse(null));
 		});
 		return output;

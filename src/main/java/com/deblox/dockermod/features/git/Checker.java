@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.git;
 
 import java.time.Clock;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
@@ -56,11 +58,9 @@ final class Checker {
 
 	/**
 	 * Checks once.
-	 * @param again whether to deploy the newest commit also if it is not new, or the
-	 * project is stopped
 	 * @throws EngineException unless that commit is deployed, or needs no deploy
 	 */
-	void check(ProjectName name, boolean again, RunOutput output) {
+	void check(ProjectName name, CheckOptions options, RunOutput output) {
 		Followed followed = this.store.get(name);
 		GitSource source = followed.source();
 		if (followed.isPaused()) {
@@ -71,8 +71,8 @@ final class Checker {
 		checkNotCutOff(name);
 		try {
 			String head = this.helpers.shared().head(source);
-			if (again || !head.equals(followed.check().seen())) {
-				attemptOrWait(source, again, output);
+			if (options.again() || !head.equals(followed.check().seen())) {
+				attemptOrWait(source, options, output);
 			}
 			else {
 				note(source, (check) -> check.passed(this.clock.millis(), ""));
@@ -84,6 +84,9 @@ final class Checker {
 					.attemptIn(GitCheck.State.FAILED)
 					.ifPresent((failed) -> failed.output().lines().forEach(output::print));
 			}
+		}
+		catch (Declined ex) {
+			throw DataHost.refusal(String.valueOf(ex.getMessage()));
 		}
 		catch (RuntimeException ex) {
 			note(source, (check) -> check.failed(this.clock.millis(), String.valueOf(ex.getMessage())));
@@ -116,11 +119,11 @@ final class Checker {
 		}
 	}
 
-	private void attemptOrWait(GitSource source, boolean again, RunOutput output) {
+	private void attemptOrWait(GitSource source, CheckOptions options, RunOutput output) {
 		ProjectId project = ProjectId.at(source.name(), this.self);
 		Semaphore turn = source.name().isOfAdministrators() ? this.ofAdministrators : this.ofUsers;
-		boolean mayStart = (again && this.states.isStopped(project))
-				|| ((again || current(source).awaitsStart()) && this.states.lacksStart(project));
+		boolean mayStart = (options.again() && this.states.isStopped(project))
+				|| ((options.again() || current(source).awaitsStart()) && this.states.lacksStart(project));
 		String obstacle;
 		if (this.states.isChanging(source.name())) {
 			obstacle = "another change of the project";
@@ -131,19 +134,23 @@ final class Checker {
 		else {
 			obstacle = turn.tryAcquire() ? "" : "another deploy on " + this.self;
 		}
+		if (!obstacle.isEmpty() && options.again()) {
+			// no later check would do what the person has asked for
+			throw new Declined("Nothing is deployed, because " + obstacle + " runs: try again after its end");
+		}
 		if (!obstacle.isEmpty()) {
 			note(source, (check) -> check.passed(this.clock.millis(), obstacle));
 			return;
 		}
 		try {
-			this.helpers.withNew(source, (helper) -> attempt(source, helper, again, mayStart, output));
+			this.helpers.withNew(source, (helper) -> attempt(source, helper, options, mayStart, output));
 		}
 		finally {
 			turn.release();
 		}
 	}
 
-	private void attempt(GitSource source, GitHelper helper, boolean again, boolean mayStart, RunOutput output) {
+	private void attempt(GitSource source, GitHelper helper, CheckOptions options, boolean mayStart, RunOutput output) {
 		String commit = helper.fetch(source);
 		this.store.refresh();
 		checkNotCutOff(source.name());
@@ -162,33 +169,39 @@ final class Checker {
 		catch (EngineException ex) {
 			refusal = String.valueOf(ex.getMessage());
 		}
+		if (!options.isMeantFor(commit, digest, last)) {
+			throw new Declined("Nothing is accepted, because the newest commit of " + source.branch() + " is now "
+					+ GitCheck.shown(commit) + ": " + source.command("check")
+					+ " shows whether that one has objections");
+		}
 		boolean isUnchanged = last != null && refusal == null && !source.path().equals(".")
 				&& digest.equals(last.digest());
-		if (!again && (isUnchanged || commit.equals(check.seen()))) {
+		if (!options.again() && (isUnchanged || commit.equals(check.seen()))) {
 			this.store.note(source.name(), check.with(commit, last));
 			output.print("Commit " + GitCheck.shown(commit) + " changes no file of the project, so it is skipped.");
 			return;
 		}
 		GitCheck.Attempt attempt = new GitCheck.Attempt(commit, digest, GitCheck.State.RUNNING, this.clock.millis(),
-				this.self.value(), mayStart, "");
+				this.self.value(), mayStart, "", Map.of());
 		// it is on the disk first, so that no crash leads to a second deploy
 		this.store.note(source.name(), check.with(commit, attempt));
 		output.print("Deploying commit " + GitCheck.shown(commit) + " of " + source.branch() + ".");
-		deploy(source, helper, attempt, refusal, output);
+		deploy(source, helper, attempt, options.accept(), refusal, output);
 	}
 
-	private void deploy(GitSource source, GitHelper helper, GitCheck.Attempt attempt, @Nullable String refusal,
-			RunOutput output) {
+	private void deploy(GitSource source, GitHelper helper, GitCheck.Attempt attempt, List<String> accepted,
+			@Nullable String refusal, RunOutput output) {
 		boolean isDeployed = false;
+		Objections objections = new Objections();
 		try {
 			Stream.ofNullable(refusal).flatMap(String::lines).forEach(output::print);
-			isDeployed = refusal == null && helper.deploy(source, output::print);
+			isDeployed = refusal == null && helper.deploy(source, accepted, objections.andThen(output::print));
 		}
 		catch (EngineException | DaemonError ex) {
 			output.print(String.valueOf(ex.getMessage()));
 		}
-		GitCheck.Attempt ended = isDeployed ? attempt.ended(GitCheck.State.DEPLOYED, "")
-				: attempt.ended(GitCheck.State.FAILED, RunOutput.endOf(output.tail(), LONGEST_OUTPUT));
+		GitCheck.Attempt ended = isDeployed ? attempt.ended(GitCheck.State.DEPLOYED, "") : attempt
+			.ended(GitCheck.State.FAILED, RunOutput.endOf(output.tail(), LONGEST_OUTPUT), objections.byKind());
 		end(source.name(), attempt, ended);
 		if (isDeployed && source.announce()) {
 			this.announcements
@@ -217,6 +230,17 @@ final class Checker {
 		this.store.find(source.name())
 			.filter((now) -> now.source().id().equals(source.id()))
 			.ifPresent((now) -> this.store.note(source.name(), change.apply(now.check())));
+	}
+
+	/** Refuses the options of one check, and says nothing about the branch. */
+	private static final class Declined extends RuntimeException {
+
+		private static final long serialVersionUID = 1;
+
+		Declined(String message) {
+			super(message);
+		}
+
 	}
 
 }

@@ -51,11 +51,16 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 					? "" : ", and " + GitCheck.shown(this.check.seen()) + " changes no file of the project");
 			case SUPERSEDED -> " was deployed before a change by hand: " + this.source.command("check --again")
 					+ " deploys the newest commit once more";
-			case FAILED -> " has failed: " + remedy();
+			case FAILED -> " has failed: " + remedy(last);
 		};
 	}
 
-	private String remedy() {
+	private String remedy(GitCheck.Attempt failed) {
+		if (!failed.objections().isEmpty()) {
+			return "the deploy objects, and nothing has changed. Fix the cause, or deploy this commit all the same with "
+					+ this.source.command("check --accept " + String.join(",", failed.objections().keySet())
+							+ " --commit " + GitCheck.shown(failed.commit()));
+		}
 		return this.source.command("check") + " shows the output, and tries once more with --again";
 	}
 
@@ -100,7 +105,7 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 		return this.check.attemptIn(GitCheck.State.FAILED)
 			.filter((failed) -> failed.began() >= this.mode.since())
 			.map((failed) -> problem(home, failed.began(),
-					"commit " + GitCheck.shown(failed.commit()) + " has failed: " + remedy(),
+					"commit " + GitCheck.shown(failed.commit()) + " has failed: " + remedy(failed),
 					RunOutput.endOf(failed.output(), LONGEST_OUTPUT)));
 	}
 

@@ -1,7 +1,11 @@
 package com.deblox.dockermod.features.git;
 
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,16 +77,27 @@ record GitCheck(String source, long time, String seen, String waitsFor, String e
 	 * @param node the node that runs it
 	 * @param mayStart whether it may start a project that does not run
 	 * @param output the end of the output, after a failure
+	 * @param objections the lines of each kind, if objections have stopped it
 	 */
-	record Attempt(String commit, String digest, State state, long began, String node, boolean mayStart,
-			String output) {
+	record Attempt(String commit, String digest, State state, long began, String node, boolean mayStart, String output,
+			@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> objections) {
+
+		Attempt {
+			objections = new TreeMap<>(Objects.requireNonNullElse(objections, Map.of()));
+		}
 
 		Attempt withoutDigest() {
-			return new Attempt(this.commit, "", this.state, this.began, this.node, this.mayStart, this.output);
+			return new Attempt(this.commit, "", this.state, this.began, this.node, this.mayStart, this.output,
+					this.objections);
 		}
 
 		Attempt ended(State state, String output) {
-			return new Attempt(this.commit, this.digest, state, this.began, this.node, this.mayStart, output);
+			return ended(state, output, Map.of());
+		}
+
+		Attempt ended(State state, String output, Map<String, String> objections) {
+			return new Attempt(this.commit, this.digest, state, this.began, this.node, this.mayStart, output,
+					objections);
 		}
 
 	}

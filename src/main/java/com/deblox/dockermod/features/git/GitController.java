@@ -66,10 +66,11 @@ class GitController {
 
 	@PostMapping("/cluster/git/{name}/check")
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String owner,
-			@RequestParam(defaultValue = "false") boolean again, HttpServletRequest request,
-			HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response,
-				this.branches.check(project(name, owner, request), again, ObservedRequests.context(request)));
+			@RequestParam(defaultValue = "false") boolean again, @RequestParam(defaultValue = "") String accept,
+			@RequestParam(defaultValue = "") String commit, HttpServletRequest request, HttpServletResponse response)
+			throws IOException, ServletException {
+		StreamedResponse.send(request, response, this.branches.check(project(name, owner, request),
+				CheckOptions.read(again, accept, commit), ObservedRequests.context(request)));
 	}
 
 	@PostMapping("/cluster/git/{name}/pause")

@@ -49,7 +49,8 @@ public final class GitFilter implements EngineFilter {
 
 	private EngineResponse check(EngineRequest request) {
 		RunOutput output = this.checks.get()
-			.checkNow(ProjectName.ofKey(parameter(request, "project")), request.flag("again"), request.caller());
+			.checkNow(ProjectName.ofKey(parameter(request, "project")), CheckOptions.read(request.flag("again"),
+					parameter(request, "accept"), parameter(request, "commit")), request.caller());
 		return EngineResponse.ndjson(this.self, output.follow(), () -> {
 		}).withHeader("X-Accel-Buffering", "no");
 	}

@@ -99,8 +99,9 @@ record GitHelper(Shell shell) implements AutoCloseable {
 	}
 
 	/** Runs {@code dockermod deploy}, and returns whether it has succeeded. */
-	boolean deploy(GitSource source, Consumer<String> output) {
+	boolean deploy(GitSource source, List<String> accepted, Consumer<String> output) {
 		List<String> words = withDeploy("deploy", source, "--of-push");
+		accepted.forEach((kind) -> words.add("--accept=" + kind));
 		try (BufferedReader lines = new BufferedReader(
 				new InputStreamReader(this.shell.start(words), StandardCharsets.UTF_8))) {
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.MatchedPhrases;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -81,6 +82,8 @@ abstract class AbstractFollowingTests {
 
 	boolean isReachable = true;
 
+	List<String> objected = List.of();
+
 	BooleanSupplier build = () -> true;
 
 	@BeforeEach
@@ -101,7 +104,7 @@ abstract class AbstractFollowingTests {
 		});
 		given(this.helper.fetch(any())).will((call) -> this.head);
 		given(this.helper.examine(any())).will((call) -> this.digest);
-		given(this.helper.deploy(any(), any())).will((call) -> deploy(call.getArgument(1)));
+		given(this.helper.deploy(any(), any(), any())).will((call) -> deploy(call.getArgument(1), call.getArgument(2)));
 		given(this.catalog.homesOf("shop", ""))
 			.will((call) -> this.scene.directory.homesOf(SHOP.projectName()).stream().map(NodeName::value).toList());
 		this.scene.deployTask(SHOP);
@@ -113,8 +116,12 @@ abstract class AbstractFollowingTests {
 		round("a");
 	}
 
-	private boolean deploy(Consumer<String> output) {
+	private boolean deploy(List<String> accepted, Consumer<String> output) {
 		String commit = this.head;
+		if (!accepted.containsAll(this.objected)) {
+			this.objected.forEach((kind) -> output.accept(MatchedPhrases.OBJECTION + kind + ": It is " + commit + "."));
+			return false;
+		}
 		if (!this.build.getAsBoolean()) {
 			output.accept("no such file");
 			return false;

@@ -61,9 +61,9 @@ class FollowingTests extends AbstractFollowingTests {
 		round("a");
 		assertThat(problems()).singleElement().asString().contains("commit c2 has failed", "--again", "no such file");
 		assertThatExceptionOfType(EngineException.class)
-			.isThrownBy(on("a").checkNow(SHOP.projectName(), false, Caller.TOKEN)::await);
+			.isThrownBy(on("a").checkNow(SHOP.projectName(), CheckOptions.NONE, Caller.TOKEN)::await);
 		assertThat(this.deployed).containsExactly("c1");
-		on("a").checkNow(SHOP.projectName(), true, Caller.TOKEN).await();
+		on("a").checkNow(SHOP.projectName(), CheckOptions.read(true, "", ""), Caller.TOKEN).await();
 		assertThat(this.deployed).containsExactly("c1", "c2");
 		assertThat(problems()).isEmpty();
 	}

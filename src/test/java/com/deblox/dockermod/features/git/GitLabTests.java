@@ -203,7 +203,7 @@ class GitLabTests extends LabTests {
 		assertThat(run(1, "git", "check").out()).contains("a push has no home folder");
 		Files.writeString(this.server.file("app/html/index.html"), "");
 		this.server.push("app/compose.yaml", COMPOSE.replace("./page:/page:ro", "./html:/html"));
-		assertThat(run(1, "git", "check").out()).contains("by hand with --accept");
+		assertThat(run(1, "git", "check").err()).contains("git check --accept undelivered-file");
 		for (int i = 0; i < 70; i++) {
 			Files.writeString(this.server.file("large/" + i), "x".repeat(10 << 20));
 		}

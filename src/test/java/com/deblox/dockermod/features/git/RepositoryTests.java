@@ -140,8 +140,9 @@ class RepositoryTests extends AbstractFollowingTests {
 				GitSource.read(blog, body(), Caller.TOKEN).with(this.store.get(SHOP.projectName()).source().access()));
 		Checker checker = new Checker(this.store, this.states, this.helpers, this.announcements, SHOP.home(),
 				this.clock);
-		Consumer<ProjectId> check = (project) -> checker.check(project.projectName(), false, new RunOutput(() -> {
-		}));
+		Consumer<ProjectId> check = (project) -> checker.check(project.projectName(), CheckOptions.NONE,
+				new RunOutput(() -> {
+				}));
 		willAnswer((call) -> {
 			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> check.accept(blog))
 				.withMessageContaining("waits for another deploy on a");
