@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static com.deblox.dockermod.cli.output.CliJson.text;
@@ -116,6 +117,8 @@ public final class GitCommand implements Runnable {
 			@Mixin OwnedProjectOption project, @Mixin Connection connection,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		ProjectRun run = project.open(this.parent, null);
+		JsonNode before = dryRun ? MissingNode.getInstance()
+				: ProjectFacts.read(this.parent, PATH, this.parent.err()::printNow);
 		JsonNode branch = ask("PUT", path(run).with("node", connection.node).with("preview", dryRun),
 				connection.toJson(url, this.parent.environment()));
 		LinePrinter out = this.parent.out();
@@ -129,24 +132,47 @@ public final class GitCommand implements Runnable {
 		if (dryRun) {
 			return ExitStatus.SUCCESS;
 		}
-		String key = text(branch, "deployKey");
-		if (!key.isEmpty()) {
+		JsonNode former = find(before, nameOf(branch));
+		if (!branch.path("hostKeys").isEmpty() && !branch.path("hostKeys").equals(former.path("hostKeys"))) {
 			out.print("The cluster trusts only these keys of the server. Compare them with those that it publishes:");
-			CliJson.texts(branch, "hostKeys").forEach((line) -> out.print("  " + line));
-			out.print("Give the repository this deploy key, without the right to write:");
-			out.printNow("  " + key);
+			CliJson.texts(branch, "hostKeys").forEach((line) -> out.printNow("  " + line));
+		}
+		boolean hasKey = !text(branch, "deployKey").isEmpty();
+		boolean isKeyKnown = Stream.of("url", "deployKey")
+			.allMatch((field) -> text(branch, field).equals(text(former, field)));
+		if (hasKey && !isKeyKnown) {
+			printKey("Give the repository this deploy key, without the right to write:", branch);
 			this.parent.environment().readPassword("Press Enter when the repository has the key. ");
 		}
 		try {
 			return follow(run, path(run, "check"));
 		}
 		catch (CommandException ex) {
+			// without a commit, the key may be what the repository lacks
+			if (hasKey && isKeyKnown
+					&& !find(ProjectFacts.read(this.parent, PATH, this.parent.err()::printNow), nameOf(branch))
+						.has("commit")) {
+				printKey("The deploy key is still:", branch);
+			}
 			throw new CommandException(ex.status(),
 					ex.getMessage() + "\nThe project stays connected, and its home looks for "
 							+ "a new commit once a minute. 'dockermod git check -p " + nameOf(branch).asArguments()
 							+ "' looks at once.",
 					ex);
 		}
+	}
+
+	private static JsonNode find(JsonNode list, ProjectName project) {
+		return list.path("branches")
+			.valueStream()
+			.filter((one) -> nameOf(one).equals(project))
+			.findFirst()
+			.orElse(MissingNode.getInstance());
+	}
+
+	private void printKey(String heading, JsonNode branch) {
+		this.parent.out().print(heading);
+		this.parent.out().printNow("  " + text(branch, "deployKey"));
 	}
 
 	@Command(
