@@ -101,12 +101,14 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 			return Optional.of(problem(home, this.check.failingSince(),
 					"its branch cannot be read: " + this.source.command("check") + " says why", this.check.error()));
 		}
-		// who has resumed it since has dealt with the failure
-		return this.check.attemptIn(GitCheck.State.FAILED)
-			.filter((failed) -> failed.began() >= this.mode.since())
-			.map((failed) -> problem(home, failed.began(),
-					"commit " + GitCheck.shown(failed.commit()) + " has failed: " + remedy(failed),
-					RunOutput.endOf(failed.output(), LONGEST_OUTPUT)));
+		return findFailure().map((failed) -> problem(home, failed.began(),
+				"commit " + GitCheck.shown(failed.commit()) + " has failed: " + remedy(failed),
+				RunOutput.endOf(failed.output(), LONGEST_OUTPUT)));
+	}
+
+	/** Who has resumed the branch since a failure has dealt with it. */
+	Optional<GitCheck.Attempt> findFailure() {
+		return this.check.attemptIn(GitCheck.State.FAILED).filter((failed) -> failed.began() >= this.mode.since());
 	}
 
 	private Problem problem(NodeName home, long since, String reason, String output) {

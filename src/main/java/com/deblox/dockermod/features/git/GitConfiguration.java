@@ -12,8 +12,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ ProjectStates.class, Precedence.class, GitHelpers.class, Checker.class, Branches.class,
-		ComposeUpPause.class })
+@Import({ ProjectStates.class, Precedence.class, GitHelpers.class, Checker.class, Branches.class, ComposeUpPause.class,
+		BranchFacts.class })
 class GitConfiguration {
 
 	@Bean

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.git;
 
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -170,6 +171,25 @@ class FollowingTests extends AbstractFollowingTests {
 	private void connect(String name, String owner) {
 		this.store.connect(GitSource.read(new ProjectId(name, owner, "a"),
 				JsonMapper.shared().readTree("{\"url\": \"git@host:shop\"}"), Caller.TOKEN));
+	}
+
+	@Test
+	void branchAnswersForAFailedPushFromItsStartUntilAPause() {
+		BooleanSupplier isFailing = () -> new BranchFacts(this.store).find(SHOP.projectName())
+			.orElseThrow()
+			.isFailing();
+		assertThat(isFailing.getAsBoolean()).isFalse();
+		push("c2");
+		this.build = () -> {
+			assertThat(isFailing.getAsBoolean()).isTrue();
+			return false;
+		};
+		round("a");
+		assertThat(isFailing.getAsBoolean()).isTrue();
+		assertThat(problems()).hasSize(1);
+		branches().pause(SHOP.projectName(), Caller.TOKEN);
+		assertThat(isFailing.getAsBoolean()).isFalse();
+		assertThat(problems()).isEmpty();
 	}
 
 }

@@ -194,7 +194,9 @@ class GitLabTests extends LabTests {
 		assertThat(run(0, "git", "check").out()).doesNotContain("Deploying");
 		this.server.push("app/page", "bad");
 		assertThat(run(1, "git", "check").out()).contains("is rolled back");
-		await(30).until(() -> problem("deploy-failed").isObject());
+		assertThat(problem("git-failed").path("output").asString()).contains("is rolled back");
+		assertThat(run(0, "history").out()).contains("failed");
+		assertThat(problem("deploy-failed").isMissingNode()).isTrue();
 		Path ofHost = Files.writeString(this.folder.resolve("of-host"), "LEAK=1\n");
 		Files.createSymbolicLink(this.server.file("app/link"), ofHost);
 		this.server.push("app/compose.yaml", COMPOSE + "    env_file: link\n");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.features.deploys.extensions.FollowedBranches;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;
 
@@ -13,7 +14,10 @@ public final class FailedDeploys implements ProblemSource {
 
 	private final DeployHistory history;
 
-	FailedDeploys(DeployHistory history) {
+	private final FollowedBranches branches;
+
+	FailedDeploys(DeployHistory history, FollowedBranches branches) {
+		this.branches = branches;
 		this.history = history;
 	}
 
@@ -24,8 +28,16 @@ public final class FailedDeploys implements ProblemSource {
 			.map(Deploy::project)
 			.distinct()
 			.flatMap((project) -> this.history.findOpenFailure(project).stream())
+			.filter((last) -> !isReportedByBranch(last))
 			.flatMap((last) -> Stream.ofNullable(last.failure()).map((failure) -> describe(last, failure)))
 			.toList();
+	}
+
+	/** A failed push is one problem, which is that of its branch. */
+	private boolean isReportedByBranch(Deploy failed) {
+		return !failed.described().commit().isEmpty() && this.branches.find(failed.project().projectName())
+			.filter((branch) -> branch.isFailing() && branch.pusher().equals(failed.by()))
+			.isPresent();
 	}
 
 	private static Problem describe(Deploy deploy, DeployReport.Failure failure) {

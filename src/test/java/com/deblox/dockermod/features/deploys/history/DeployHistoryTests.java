@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys.history;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
@@ -72,12 +73,12 @@ class DeployHistoryTests {
 		assertThat(this.history.ended(SHOP)).allMatch((one) -> one.files().isEmpty())
 			.map(Deploy::number)
 			.containsExactly(7L, 6L, 5L, 4L, 3L);
-		assertThat(new FailedDeploys(this.history).problems()).map(Problem::reason)
+		assertThat(new FailedDeploys(this.history, (project) -> Optional.empty()).problems()).map(Problem::reason)
 			.singleElement()
 			.asString()
 			.contains("'dockermod history -p ", " 7'");
 		this.history.put(deploy(SHOP, 8, "x"));
-		assertThat(new FailedDeploys(this.history).problems()).isEmpty();
+		assertThat(new FailedDeploys(this.history, (project) -> Optional.empty()).problems()).isEmpty();
 	}
 
 }
