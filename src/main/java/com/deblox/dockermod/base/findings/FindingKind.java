@@ -24,6 +24,14 @@ public enum FindingKind {
 
 	OPEN_SITE(Level.CHANGE, Stake.ACCESS, "A domain or a path would lose its password or its allow list."),
 
+	HOST_ACCESS(Level.CHANGE, Stake.ACCESS,
+			"A push would add what only administrators may run, such as `privileged` or a path of the host."),
+
+	OVERRIDE_FILE(Level.CHANGE, Stake.ACCESS, "A push would apply an override file that `git connect` has not named."),
+
+	OTHER_FILES(Level.CHANGE, Stake.ACCESS,
+			"A deploy by hand has other compose files or env files than the pushes to the project's branch."),
+
 	LOST_VARIABLE(Level.CHANGE, Stake.SETTINGS, "A variable would lose or change a value that the files do not have."),
 
 	UNDELIVERED_FILE(Level.CHANGE, Stake.SETTINGS, "A service would not get a file as this deploy has it."),

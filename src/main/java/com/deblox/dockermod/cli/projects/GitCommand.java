@@ -110,7 +110,7 @@ public final class GitCommand implements Runnable {
 	@Command(
 			description = "Lets a project follow a branch, and deploys its newest commit. Only administrators may do this.",
 			footer = { "",
-					"Without --owner, whoever can push to the branch is root on all hosts. To change the options, "
+					"Without --owner, a push cannot add what a user would be refused, until an administrator accepts it. If the repository has an override file, name the files to use with -f. To change the options, "
 							+ "connect again: the keys and the token of the same server stay." })
 	int connect(@Parameters(paramLabel = "URL",
 			description = "The repository: git@host:path, ssh://git@host:port/path or https://host/path") String url,
@@ -125,9 +125,8 @@ public final class GitCommand implements Runnable {
 		out.printNow("The project " + nameOf(branch).key() + (dryRun ? " would follow" : " follows") + " the branch "
 				+ text(branch, "branch") + ".");
 		if (nameOf(branch).isOfAdministrators()) {
-			this.parent.err()
-				.printNow("Warning: Whoever can push to this branch is root on all hosts. "
-						+ "With --owner, a push has only that user's rights.");
+			out.printNow("A push can use the privileges and the paths of the host that the project has. "
+					+ "It adds none until an administrator accepts that.");
 		}
 		if (dryRun) {
 			return ExitStatus.SUCCESS;

@@ -118,4 +118,21 @@ public final class RightsFilter implements EngineFilter {
 			.check(hostConfig);
 	}
 
+	/** Refuses what this host would refuse in a user's new volume. */
+	public void previewVolume(JsonNode spec, Caller user) {
+		UserVolumes.allowed(spec, user.defaultOwner());
+	}
+
+	/** Refuses what this host would refuse in a user's new network. */
+	public void previewNetwork(JsonNode spec, Caller user) {
+		UserNetworks.allowed(spec, user.defaultOwner());
+	}
+
+	/**
+	 * Refuses what this host would refuse in a command that a user runs in a container.
+	 */
+	public void previewExec(JsonNode spec) {
+		ContainerSpec.exec(spec);
+	}
+
 }

@@ -86,8 +86,16 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 	private EngineResponse create(EngineRequest request) {
 		JsonNode sent = UserEngine.read(request);
 		String owner = OwnerLabel.of(sent, request.caller());
-		ObjectNode spec = new AllowedFields()
-			.with(AllowedFields.text((name, path) -> UserObjects.checkName(name)), "Name")
+		ObjectNode spec = allowed(sent, owner);
+		spec.set("Labels", SpecSizes.checkLabels(OwnerLabel.write(spec.path("Labels"), owner)));
+		// without it, an older daemon creates a second network of the same name
+		spec.put("CheckDuplicate", true);
+		return this.objects.engine().execute(UserEngine.write(request, spec));
+	}
+
+	/** Refuses what no user may ask of a new network. */
+	static ObjectNode allowed(JsonNode sent, String owner) {
+		return new AllowedFields().with(AllowedFields.text((name, path) -> UserObjects.checkName(name)), "Name")
 			.with(AllowedFields.oneOf("", "bridge"), "Driver")
 			.with(FLAG, "CheckDuplicate", "Internal", "Attachable", "EnableIPv4", "EnableIPv6")
 			.with(AllowedFields.oneOf("", "local"), "Scope")
@@ -96,10 +104,6 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 					|| (option.equals(NO_GATEWAY) && sent.path("Internal").asBoolean(false))), "Options")
 			.with((labels, path) -> OwnerLabel.write(labels, owner), "Labels")
 			.write(sent, "");
-		spec.set("Labels", SpecSizes.checkLabels(OwnerLabel.write(spec.path("Labels"), owner)));
-		// without it, an older daemon creates a second network of the same name
-		spec.put("CheckDuplicate", true);
-		return this.objects.engine().execute(UserEngine.write(request, spec));
 	}
 
 }

@@ -33,11 +33,7 @@ record UserVolumes(UserObjects objects, UserLists lists) {
 	private EngineResponse create(EngineRequest request) {
 		JsonNode sent = UserEngine.read(request);
 		String owner = OwnerLabel.of(sent, request.caller());
-		ObjectNode spec = new AllowedFields()
-			.with(AllowedFields.text((name, path) -> name.isEmpty() ? name : UserObjects.checkName(name)), "Name")
-			.with(AllowedFields.oneOf("", "local"), "Driver")
-			.with((labels, path) -> OwnerLabel.write(labels, owner), "Labels")
-			.write(sent, "");
+		ObjectNode spec = allowed(sent, owner);
 		spec.set("Labels", SpecSizes.checkLabels(OwnerLabel.write(spec.path("Labels"), owner)));
 		// the daemon answers with the volume that has the name already
 		return this.lists.change(this.objects.engine().execute(UserEngine.write(request, spec)), (volume) -> {
@@ -45,6 +41,15 @@ record UserVolumes(UserObjects objects, UserLists lists) {
 				throw EngineException.nameTaken("volume", new VolumeDetails(volume).exactName());
 			}
 		});
+	}
+
+	/** Refuses what no user may ask of a new volume. */
+	static ObjectNode allowed(JsonNode sent, String owner) {
+		return new AllowedFields()
+			.with(AllowedFields.text((name, path) -> name.isEmpty() ? name : UserObjects.checkName(name)), "Name")
+			.with(AllowedFields.oneOf("", "local"), "Driver")
+			.with((labels, path) -> OwnerLabel.write(labels, owner), "Labels")
+			.write(sent, "");
 	}
 
 }

@@ -8,6 +8,7 @@ import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
+import com.deblox.dockermod.features.deploys.checks.BranchChecks;
 import com.deblox.dockermod.features.deploys.checks.BuildCacheProperties;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
@@ -56,14 +57,15 @@ import org.springframework.context.annotation.Import;
 		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ProjectTargets.class,
 		ProjectEraser.class, ComposeRuns.class, ProjectCatalog.class, ProjectHooks.class, LocalProjects.class,
 		DraftChecker.class, TaskModels.class, DeployRequests.class, DeployImages.class, DeployPlanner.class,
-		CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class, WholeDeploys.class,
-		DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class, DeployDispatch.class,
-		DeployPreparation.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
-		CutOffHostsCheck.class, SpreadNetworkCheck.class, HostGatewayCheck.class, DeploySettlement.class,
-		DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class, FailedDeploys.class,
-		UnacceptedDangers.class, HistoryImages.class, UnspreadServices.class, SharedDataFolders.class, TaskImages.class,
-		DeployPulls.class, DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class,
-		PurgeSequence.class, RecordsTransfer.class, ComposeFilter.Services.class })
+		CallReader.class, DeployChecks.class, BranchChecks.class, JournalEntries.class, Rollouts.class,
+		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
+		DeployDispatch.class, DeployPreparation.class, DeploySequence.class, RestoreSequence.class,
+		ServicePlacement.class, CutOffHostsCheck.class, SpreadNetworkCheck.class, HostGatewayCheck.class,
+		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, LostInputs.class,
+		FailedDeploys.class, UnacceptedDangers.class, HistoryImages.class, UnspreadServices.class,
+		SharedDataFolders.class, TaskImages.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
+		DeployList.class, PurgePlanner.class, PurgeSequence.class, RecordsTransfer.class,
+		ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

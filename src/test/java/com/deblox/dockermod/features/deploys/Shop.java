@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.core.traffic.NoTraffic;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.deploys.checks.BranchChecks;
 import com.deblox.dockermod.features.deploys.checks.BuildCacheProperties;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
@@ -124,7 +126,8 @@ final class Shop {
 		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
 		this.checks = new DeployChecks(new CallReader(this.requests, this.history, containers), checker, files,
 				containers, images, this.history, deployed, List.of(),
-				new BuildCacheProperties(DataSize.ofGigabytes(1)), mock());
+				new BuildCacheProperties(DataSize.ofGigabytes(1)), mock(),
+				new BranchChecks((project) -> Optional.empty(), mock(), this.history));
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 		Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,

@@ -96,7 +96,7 @@ class GitLabTests extends LabTests {
 			.isEqualTo(200);
 		Dockermod refused = run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", "node2");
 		assertThat(refused.out()).contains("SHA256:", branch().path("deployKey").asString());
-		assertThat(refused.err()).contains("root on all hosts", "Permission denied", "stays connected");
+		assertThat(refused.err()).contains("Permission denied", "stays connected");
 		assertThat(List.of(run(1, "status"), run(1, "projects", "remove")))
 			.allSatisfy((result) -> assertThat(result.err()).contains("git disconnect", "Permission denied"));
 		this.server.allow(branch().path("deployKey").asString());

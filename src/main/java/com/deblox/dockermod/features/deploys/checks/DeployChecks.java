@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks a deploy: for its preview, before it changes anything, and after its end. */
 public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
 		DeployImages images, DeployHistory history, DeployedFiles deployed, List<FeatureCheck> ofFeatures,
-		BuildCacheProperties builds, LostParts losses) {
+		BuildCacheProperties builds, LostParts losses, BranchChecks ofBranch) {
 
 	public Preview preview(DeployCall call) throws IOException, InterruptedException {
 		DeployRequest request = this.reader.read(call);
@@ -60,6 +60,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		DeployPlan plan = this.checker.load(call.project(), request, context);
 		checkStorage(plan, context);
 		askFeatures(plan, context);
+		checkBranch(plan, context);
 		if (!request.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
 		}
@@ -85,6 +86,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	public DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
 		DeployRun run = load(call.project(), this.reader.read(call), call.context(), progress);
 		askFeatures(run.plan(), run.context());
+		checkBranch(run.plan(), run.context());
 		markPresentDangers(run.plan(), run.context());
 		checkBuilt(run);
 		checkAccepted(run);
@@ -119,6 +121,10 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		if (!failures.isEmpty()) {
 			throw DeployFailure.afterSuccess(String.join("\n", failures), run.project(), List.of());
 		}
+	}
+
+	private void checkBranch(DeployPlan plan, RequestContext context) {
+		this.ofBranch.report(plan, context.caller(), (deploy) -> readModel(deploy, context));
 	}
 
 	private void markPresentDangers(DeployPlan plan, RequestContext context) {

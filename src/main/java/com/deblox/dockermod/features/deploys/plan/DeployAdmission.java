@@ -41,7 +41,7 @@ public record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitute
 	 * The keys of a service that users cannot set freely, with their fields in Docker's
 	 * API.
 	 */
-	private static final Map<String, String> FIELDS = Stream
+	static final Map<String, String> FIELDS = Stream
 		.of(("privileged=Privileged cap_add=CapAdd devices=Devices security_opt=SecurityOpt "
 				+ "sysctls=Sysctls uts=UTSMode userns_mode=UsernsMode cgroup=CgroupnsMode cgroup_parent=CgroupParent runtime=Runtime "
 				+ "pids_limit=PidsLimit oom_score_adj=OomScoreAdj oom_kill_disable=OomKillDisable gpus=DeviceRequests "
