@@ -71,6 +71,7 @@ without_user() {
 # explain URL ERRORS says in one line why git has failed, and what helps.
 explain() {
   local advice='check the address, and that this host reaches the server'
+  [[ $1 != https:* || -z $https_proxy ]] || advice+=" through the proxy in the node's HTTPS_PROXY, or add the server to NO_PROXY"
   case $2 in
     *'Host key verification failed'*)
       echo "Host key verification failed for $1: if you know that its server has new keys, connect again with --new-host-key"
