@@ -12,12 +12,12 @@
 </script>
 
 {#each logs as [title, log] (title)}
-  <details open={logs.length < 4}>
+  <details open={logs.length < 4 || log === deploy?.log}>
     <summary>{title}</summary>
     <pre class="output">{log?.trimEnd() || 'It wrote nothing.'}</pre>
   </details>
 {:else}
-  <div class={answer.error ? 'bad' : 'soft'} role="status">{answer.error || (answer.value ? 'The cluster has no logs of this deploy. It has replaced no replica, or the hosts no longer keep their logs.' : 'Reading the logs …')}</div>
+  <div class={answer.error ? 'bad' : 'soft'} role="status">{answer.error || (answer.value ? 'The cluster has no output of this deploy.' : 'Reading the logs …')}</div>
 {/each}
 
 <style>

@@ -43,11 +43,9 @@
           {#if deploy.rollbackTo}<span class="badge soft">Rollback to {deploy.rollbackTo}</span>{/if}
           {#if deploy.lostImages}<span class="badge soft">Image of {deploy.lostImages.join(', ')} is gone</span>{/if}
           <span class="push"></span>
-          {#if deploy === current || deploy.error}
-            <button aria-label="{deploy.error ? 'Output' : 'Logs of replaced replicas'} of deploy {deploy.number}" aria-expanded={logged[deploy.number] ?? false} onclick={() => (logged[deploy.number] = !logged[deploy.number])}>
-              <ScrollText /><span class="wordy">{deploy.error ? 'Output' : 'Logs of replaced replicas'}</span>
-            </button>
-          {/if}
+          <button aria-label="Output of deploy {deploy.number}" aria-expanded={logged[deploy.number] ?? false} onclick={() => (logged[deploy.number] = !logged[deploy.number])}>
+            <ScrollText /><span class="wordy">Output</span>
+          </button>
           {#if before && !deploy.failed}
             <button aria-label="Differences of deploy {deploy.number}" aria-expanded={compared[deploy.number] ?? false} onclick={() => (compared[deploy.number] = !compared[deploy.number])}>
               <FileDiff /><span class="wordy">Differences</span>
@@ -60,6 +58,9 @@
           {/if}
         </div>
         <div class="soft">By {person(deploy.by)}{deploy.author && ` (${deploy.author}, unverified)`}, {ago(Date.parse(deploy.time), clock.now)} · {exact(deploy.time)}{#if deploy.commit}{' · '}<span class="mono">{deploy.commit}</span>{/if}</div>
+        {#if deploy.subject || deploy.commitAuthor}
+          <div><bdi>{deploy.subject}</bdi>{#if deploy.commitAuthor}{' '}<span class="soft">· <bdi>{deploy.commitAuthor}</bdi></span>{/if}</div>
+        {/if}
         {#if deploy.error}
           {const { reason, log } = $derived(failureOf(deploy))}
           <div class="bad">{reason}</div>
@@ -83,7 +84,7 @@
       </li>
     {/each}
   </ol>
-  <p class="soft">The cluster keeps the last five deploys that succeeded, and the last five that failed. “Roll back” first shows which services differ from now.</p>
+  <p class="soft">The cluster keeps the last five deploys that succeeded, the last five that failed, and the last five failed builds. “Roll back” first shows which services differ from now.</p>
 {:else if deploys}
   <Empty icon={Clock} title="No deploys yet"><p>Each deploy, here or with <code>dockermod deploy</code>, is listed, and one that succeeds becomes a version to roll back to.</p></Empty>
 {/if}

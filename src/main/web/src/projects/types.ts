@@ -54,6 +54,8 @@ export interface Deployed {
   lostImages?: string[];
   author?: string;
   commit?: string;
+  subject?: string;
+  commitAuthor?: string;
   /** What has changed in each service. */
   changes?: Record<string, string>;
   findings?: { kind: string; text: string; accepted: boolean }[];

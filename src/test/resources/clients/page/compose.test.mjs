@@ -95,6 +95,8 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await other.getByRole('link', { name: 'History' }).click();
   await other.getByRole('listitem').filter({ hasText: /Deploy 2.*failed.*exit code 3.*no database/s }).waitFor();
   await other.getByRole('listitem').filter({ hasText: /Deploy 3.*busybox.*became.*busybox:latest/s }).waitFor();
+  await other.getByRole('button', { name: 'Output of deploy 1' }).click();
+  await other.getByText(/web: create busybox/).waitFor();
   await other.getByRole('button', { name: 'Differences of deploy 3' }).click();
   await other.getByText(/^\+\s+command: httpd -f -v/).waitFor();
   await other.getByRole('button', { name: 'Roll back to deploy 1' }).click();

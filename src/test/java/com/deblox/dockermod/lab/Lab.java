@@ -42,6 +42,13 @@ public final class Lab {
 		return execute(command);
 	}
 
+	/** Starts a program in a shell of a host, and writes its output to a file. */
+	public Process startOn(String node, Path output, String... words) throws IOException {
+		ProcessBuilder program = new ProcessBuilder(SCRIPT.toString(), "shell", node);
+		program.command().addAll(List.of(words));
+		return program.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+	}
+
 	/** Restarts a node with {@code HTTPS_PROXY}, until its next start. */
 	public void restartWithProxy(String node, String proxy) {
 		execute(List.of("env", "DOCKERMOD_LAB_PROXY=" + proxy, SCRIPT.toString(), "restart", node));

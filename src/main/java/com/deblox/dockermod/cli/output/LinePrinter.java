@@ -4,6 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /**
  * Prints lines of UTF-8, and notices when nobody reads them any more, as with
@@ -15,12 +16,21 @@ public final class LinePrinter {
 
 	private final OutputStream out;
 
+	private Consumer<String> copies = (line) -> {
+	};
+
 	public LinePrinter(OutputStream out) {
 		this.out = new BufferedOutputStream(out, BUFFER);
 	}
 
+	/** Also passes each further line to a reader. */
+	public synchronized void copyTo(Consumer<String> copies) {
+		this.copies = copies;
+	}
+
 	/** Prints a line into the buffer. */
 	public synchronized void print(String line) {
+		this.copies.accept(line);
 		try {
 			this.out.write(line.getBytes(StandardCharsets.UTF_8));
 			this.out.write('\n');

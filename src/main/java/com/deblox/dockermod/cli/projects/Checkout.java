@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Asks git about the folder of a project. Without git, there are no answers. */
 record Checkout(CliEnvironment environment, Path folder) {
@@ -25,6 +26,14 @@ record Checkout(CliEnvironment environment, Path folder) {
 		return git("rev-parse", "--short=12", "HEAD")
 			.map((commit) -> commit + git("status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty")
 				.orElse("-unchecked"));
+	}
+
+	/** Adds the subject and the author of the commit to the options of a deploy. */
+	void describeCommit(ObjectNode options) {
+		git("log", "-1", "--no-show-signature", "--encoding=UTF-8", "--format=%<(200,trunc)%an%x00%<(1000,trunc)%s")
+			.map((text) -> text.split("\0", 2))
+			.filter((parts) -> parts.length == 2)
+			.ifPresent((parts) -> options.put("commitAuthor", parts[0].strip()).put("subject", parts[1].strip()));
 	}
 
 	/** Lists the files that git tracks in the folder, by their paths there. */

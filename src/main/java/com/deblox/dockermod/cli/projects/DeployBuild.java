@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -71,9 +72,10 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 
 	/**
 	 * Builds, and names the images in the options of the request.
+	 * @param failed learns that the build has failed
 	 * @param deploy sends that request
 	 */
-	void run(ObjectNode options, Runnable deploy) {
+	void run(ObjectNode options, Consumer<CommandException> failed, Runnable deploy) {
 		if (this.services.isEmpty()) {
 			deploy.run();
 			return;
@@ -82,7 +84,7 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 				this.services);
 		tags.removeFormer();
 		try {
-			new ProjectBuild(this.command, this.host, tags.toComposeFile()).runAll(this.project, this.services)
+			build(tags, failed)
 				.forEach((service) -> options.withObjectProperty("builtAs").put(service, tags.of(service)));
 			deploy.run();
 		}
@@ -94,6 +96,16 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 			throw ex;
 		}
 		cleanUp(tags);
+	}
+
+	private List<String> build(BuildTags tags, Consumer<CommandException> failed) {
+		try {
+			return new ProjectBuild(this.command, this.host, tags.toComposeFile()).runAll(this.project, this.services);
+		}
+		catch (CommandException ex) {
+			failed.accept(ex);
+			throw ex;
+		}
 	}
 
 	/** Docker removes the cache that was used least recently. */

@@ -140,6 +140,8 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		new Checkout(this.parent.environment(), project.directory()).findCommit()
 			.ifPresent((commit) -> request.withObjectProperty("options").put("commit", commit));
+		new Checkout(this.parent.environment(), project.directory())
+			.describeCommit(request.withObjectProperty("options"));
 		request.put("pull", Objects.requireNonNullElse(this.pull, Pull.ALWAYS).toString())
 			.put("recreate", this.recreate);
 		built.forEach(request.putArray("built")::add);
@@ -147,7 +149,8 @@ public final class DeployCommand implements Callable<Integer> {
 			.of(Stream.concat(project.imagesWithout(built).stream(), tasks.pulledImages()).toList()));
 
 		ProjectRun run = new ProjectRun(this.parent, project.name());
-		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, project, files, built, request);
+		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, project, files, built, request, new SentOutput(
+				this.parent, Stream.concat(Stream.of(project), tasks.each().values().stream()).toList()));
 		return this.dryRun ? deploy.applyAsInt(run) : this.turn.during(run, this.node, false, deploy);
 	}
 
@@ -200,8 +203,8 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 	}
 
-	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built,
-			ObjectNode request) {
+	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, ObjectNode request,
+			SentOutput output) {
 		ObjectNode options = request.withObjectProperty("options");
 		SentSnapshots snapshots = new SentSnapshots(this.parent.node(), project, files, this.node);
 		snapshots.addTo(options, false);
@@ -236,8 +239,9 @@ public final class DeployCommand implements Callable<Integer> {
 			run.printWarnings(preview);
 			return ExitStatus.SUCCESS;
 		}
-		build.run(options, () -> {
+		build.run(options, (failure) -> output.reportFailedBuild(run, home, options, failure), () -> {
 			snapshots.send(options, isSameFolder, out);
+			output.addTo(options);
 			run.follow("deploy", home, request);
 		});
 		out.printNow("The project " + project.name() + " is deployed on " + home + ".");

@@ -1,12 +1,15 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
 import com.deblox.dockermod.cli.output.TextFormat;
@@ -17,6 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
@@ -24,12 +28,14 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 @Command(name = "history", description = "Lists the deploys of a project, also the failed ones, the newest first.")
 public final class HistoryCommand implements Runnable {
 
+	private static final int WIDEST_CELL = 40;
+
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
 
 	@Parameters(arity = "0..1", paramLabel = "NUMBER",
-			description = "Print what this deploy has changed and accepted, and the output of a failed one")
+			description = "Print this deploy with its commit, its images, what it has changed and accepted, and its output")
 	private @Nullable Integer number;
 
 	@Mixin
@@ -60,20 +66,52 @@ public final class HistoryCommand implements Runnable {
 
 	static void print(JsonNode deploys, ListOptions output, ProjectRun run) {
 		Invocation command = run.command();
-		Listing listing = output.listing(false, "Number",
-				List.of("Number", "Deployed", "By", "Images", "Note", "Commit", "Changes"));
+		Listing listing = output.listing(false, "Number", List.of("Number", "Deployed", "By", "Images", "Note",
+				"Commit", "Changes", "Subject", "CommitAuthor", "Changed"));
 		Instant now = command.environment().clock().instant();
 		for (JsonNode deploy : deploys) {
+			String subject = text(deploy, "subject");
 			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now), TextFormat.author(deploy),
 					TextFormat.labels(deploy.path("images")), note(deploy), text(deploy, "commit"),
-					String.join("; ", changes(deploy)));
+					String.join("; ", changes(deploy)), output.isSet() ? subject : cut(subject),
+					text(deploy, "commitAuthor"), cut(changed(deploy, deploys)));
 		}
-		listing.print(command.out());
+		List<String> columns = new ArrayList<>(List.of("Number", "Deployed", "By", "Note", "Changed"));
+		if (deploys.valueStream().anyMatch((deploy) -> !text(deploy, "commit").isEmpty())) {
+			columns.addAll(List.of("Commit", "Subject"));
+		}
+		listing.print(columns, command.out());
 		// scripts read the list
 		if (!output.isSet()) {
 			GitCommand.describe(command, run::mayMean, command.err()::printNow)
 				.ifPresent((branch) -> command.err().printNow("It follows the branch " + branch));
 		}
+	}
+
+	private static String cut(String text) {
+		return (text.codePointCount(0, text.length()) <= WIDEST_CELL) ? text
+				: text.substring(0, text.offsetByCodePoints(0, WIDEST_CELL - 1)) + "…";
+	}
+
+	/**
+	 * Names the changed services, each with its image if the deploy before had another.
+	 */
+	private static String changed(JsonNode deploy, JsonNode deploys) {
+		JsonNode before = deploys.valueStream()
+			.filter((one) -> one.path("number").asLong(0) < deploy.path("number").asLong(0)
+					&& !one.path("failed").asBoolean(false))
+			.findFirst()
+			.orElse(MissingNode.getInstance());
+		return Stream.of(deploy.path("changes"), deploy.path("images"))
+			.flatMap((services) -> services.propertyNames().stream())
+			.distinct()
+			.flatMap((service) -> {
+				String image = text(deploy.path("images"), service);
+				return (!image.isEmpty() && !image.equals(text(before.path("images"), service)))
+						? Stream.of(service + "=" + image.substring(image.lastIndexOf('/') + 1))
+						: Stream.of(service).filter(deploy.path("changes")::has);
+			})
+			.collect(Collectors.joining(", "));
 	}
 
 	private static String note(JsonNode deploy) {
@@ -104,12 +142,15 @@ public final class HistoryCommand implements Runnable {
 			.findFirst()
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED, "The cluster has no deploy " + number
 					+ " of this project: 'dockermod history' shows those that it has"));
-		Stream
-			.of("Deploy " + number + " by " + TextFormat.author(deploy) + " at " + text(deploy, "time")
-					+ text(deploy, "commit").replaceFirst(".+", ", commit $0")
-					+ note(deploy).replaceFirst(".+", " ($0)"), String.join("\n", changes(deploy)),
-					String.join("\n", findings(deploy)), text(deploy, "log"), text(deploy, "error"))
+		Stream.of("Deploy " + number + " by " + TextFormat.author(deploy) + " at " + text(deploy, "time")
+				+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + note(deploy).replaceFirst(".+", " ($0)"),
+				text(deploy, "subject").replaceFirst(".+", "Subject: $0"),
+				text(deploy, "commitAuthor").replaceFirst(".+", "Author: $0"),
+				TextFormat.labels(deploy.path("images")).replaceFirst(".+", "Images: $0"),
+				String.join("\n", changes(deploy)), String.join("\n", findings(deploy)),
+				text(deploy, "log").replaceFirst("(?s).+", "\n$0"), text(deploy, "error"))
 			.filter((part) -> !part.isEmpty())
+			.map(CliJson::printable)
 			.forEach(command.out()::printNow);
 	}
 

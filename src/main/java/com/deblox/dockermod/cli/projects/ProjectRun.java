@@ -104,6 +104,11 @@ public record ProjectRun(Invocation command, String name, @Nullable String owner
 		follow(path(verb, home).with("to", to).with("turn", this.turn).with("author", findAuthor()), home, body);
 	}
 
+	/** Sends a request in this command's turn, which ends with it. */
+	void tell(String verb, String home, JsonNode body) {
+		ask("POST", path(verb, home).with("turn", this.turn).with("author", findAuthor()), body);
+	}
+
 	/** Over ssh, and with the cluster's token, a node cannot tell colleagues apart. */
 	private @Nullable String findAuthor() {
 		return Stream.of("DOCKERMOD_AUTHOR", "SUDO_USER", "USER", "LOGNAME", "USERNAME")

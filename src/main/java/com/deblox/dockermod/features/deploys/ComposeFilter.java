@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -85,6 +86,10 @@ public final class ComposeFilter implements EngineFilter {
 				json(services.checks().preview(callOf(verb, project, request)));
 			case APPLY, DEPLOY, ROLLBACK, RESTART ->
 				lines(context, () -> services.sequence().start(callOf(verb, project, request)));
+			case FAILED_BUILD -> {
+				services.sequence().noteFailedBuild(callOf(verb, project, request));
+				yield json(Map.of());
+			}
 			case PREVIEW_DOWN -> json(projects.previewDown(project, context));
 			case DOWN -> lines(context, () -> projects.down(project, context));
 			case PREVIEW_PURGE ->

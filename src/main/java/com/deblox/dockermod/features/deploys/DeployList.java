@@ -19,16 +19,17 @@ record DeployList(DeployHistory history, HistoryImages images, KeptLogs logs, Se
 
 	List<Deployed> of(ProjectId project, boolean all, @Nullable Long withFiles, @Nullable Long withLogs,
 			RequestContext context) {
-		return this.history.ended(project)
+		UnaryOperator<String> conceal = this.secrets.concealer(project.owner(), project.name());
+		return this.history.withFailedBuilds(project)
 			.stream()
 			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
-			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs,
-					(replaced) -> lastLines(project, replaced, context)))
+			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs, conceal,
+					(replaced) -> lastLines(replaced, conceal, context)))
 			.toList();
 	}
 
-	private Map<String, String> lastLines(ProjectId project, Map<String, String> replaced, RequestContext context) {
-		UnaryOperator<String> conceal = this.secrets.concealer(project.owner(), project.name());
+	private Map<String, String> lastLines(Map<String, String> replaced, UnaryOperator<String> conceal,
+			RequestContext context) {
 		Map<String, String> lines = this.logs.lastLines(replaced, context);
 		lines.replaceAll((name, text) -> conceal.apply(text));
 		return lines;

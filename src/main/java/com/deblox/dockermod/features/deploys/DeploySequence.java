@@ -37,7 +37,15 @@ record DeploySequence(DeployPreparation preparation, DeployChecks checks, Journa
 			DeployRun run = this.preparation.check(call, slot.output());
 			JournalWriter journal = this.preparation.journalOf(call, run);
 			changeFiles(run, journal);
-			return slot.start(() -> finish(run, journal));
+			return slot.start(() -> journal.keepingOutput(() -> finish(run, journal)));
+		}
+	}
+
+	/** Adds a deploy to the history whose client could not build its images. */
+	void noteFailedBuild(DeployCall call) {
+		// the hold keeps a deploy from taking the same number
+		try (ComposeRuns.Slot _ = this.preparation.hold(call)) {
+			this.entries.addFailedBuild(call, this.checks.concealer(call.project()));
 		}
 	}
 

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.Transcript;
 import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.losses.LostPart;
@@ -165,8 +166,9 @@ public final class Projects implements Secrets.Deployments {
 	EngineResponse send(ProjectTarget target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			@Nullable String author, InputStream body) throws IOException {
 		ProjectId project = verb.concernsDeploy() ? findForDeploy(target) : find(target);
-		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
-		if (draft.length > LONGEST_BODY) {
+		int longest = LONGEST_BODY + (verb.concernsDeploy() ? 2 * Transcript.MOST_BYTES : 0);
+		byte[] draft = BodyReader.read(body, longest + 1, target.context().caller());
+		if (draft.length > longest) {
 			throw ProjectDraft.tooLarge();
 		}
 		if (verb != ComposeVerb.DOWN && verb != ComposeVerb.PROGRESS) {

@@ -99,6 +99,16 @@ class ProjectsController {
 				request, response);
 	}
 
+	@PostMapping("/cluster/projects/{name}/failed-build")
+	void noteFailedBuild(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String owner,
+			@RequestParam(required = false) @Nullable String turn,
+			@RequestParam(required = false) @Nullable String author, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		write(this.projects.send(target(name, node, owner, ProjectTarget.Purpose.DEPLOY, request),
+				ComposeVerb.FAILED_BUILD, null, turn, author, request.getInputStream()), response);
+	}
+
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
 	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request,

@@ -41,7 +41,7 @@ record RestoreSequence(DeployPreparation preparation, DeployChecks checks, Journ
 		try (ComposeRuns.Slot slot = this.preparation.hold(call)) {
 			DeployRun run = this.preparation.check(call, slot.output()).restoring(data);
 			JournalWriter journal = this.preparation.journalOf(call, run);
-			RunOutput output = slot.start(() -> finish(run, data, journal));
+			RunOutput output = slot.start(() -> journal.keepingOutput(() -> finish(run, data, journal)));
 			output.forwardTo(listener);
 			String error = awaitError(output);
 			return new ProjectStarts.Outcome(journal.isCommitted(), error, output.tail().lines().toList());

@@ -98,10 +98,11 @@ class DeployCommandTests {
 				"db");
 		assertThat(this.user.deploys).containsExactly(CliJson
 			.read("""
-					{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
-					"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
-					"variables": {"TAG": "2"}, "modes": {}, "searched": true, "moved": false}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
-					"recreate": false}"""
+						{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
+						"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
+						"variables": {"TAG": "2"}, "modes": {}, "searched": true, "moved": false,
+					"output": "Files: compose.yaml\\nVariables: TAG"}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
+						"recreate": false}"""
 				.formatted(this.user.project)));
 	}
 
@@ -312,6 +313,37 @@ class DeployCommandTests {
 	}
 
 	@Test
+	void buildGivesTheHistoryItsOutputWithoutItsSecretsAlsoIfItFails() throws IOException {
+		this.user.write("npmrc", "_authToken=of-the-file\n");
+		this.user.write("../../model.json", """
+				{"name": "shop", "services": {"web": {"build": {"secrets": [{"source": "npm"}]}}},
+				"secrets": {"npm": {"file": "./npmrc"}}}""");
+		this.user.variables.put("LEAK", "of-the-file");
+		assertThat(this.user.deploy().out()).contains("LEAK=of-the-file");
+		assertThat(this.user.sent("/options/output").asString()).contains("Builds: web\n", "LEAK=***");
+		this.user.variables.put("BUILD_STATUS", "1");
+		this.user.answer("failed-build", "{}");
+		assertThat(this.user.deploy().err()).contains("The build has failed").doesNotContain("history lacks");
+		assertThat(this.user.sent("/output").asString()).contains("LEAK=***");
+		assertThat(this.user.sent("/error").asString()).contains("The build has failed");
+		assertThat(this.user.node.requests).contains("POST " + PATH + "failed-build?node=node2&turn=t1");
+	}
+
+	@Test
+	void historyHasShortRowsAndPrintsTheTextsOfUsersAsText() {
+		this.user.node.json(PATH + "deploys", """
+				{"deploys": [{"number": 2, "time": "2026-11-28T03:00:00Z", "by": "git", "commit": "0123456789ab",
+				"subject": "$1 \\u001b[2J%1$s", "commitAuthor": "Ann", "log": "Traceback:\\n  File \\u001b[2J",
+				"images": {"db": "%1$s", "web": "a.test/shop:2"}, "changes": {"web": "%1$s", "worker": "x"}},
+				{"number": 1, "images": {"db": "%1$s", "web": "a.test/shop:1"}}]}""".formatted("x".repeat(150)));
+		assertThat(this.user.run("history", "-p", "shop").lines()).allMatch((row) -> row.length() < 140)
+			.anyMatch((row) -> row.matches("2 .* git +web=shop:2, worker +0123456789ab +\\$1 \\?\\[2Jx+…"));
+		assertThat(this.user.run("history", "-p", "shop", "--format", "{{.Subject}}").out()).contains("x".repeat(150));
+		assertThat(this.user.run("history", "-p", "shop", "2").out()).contains("\nSubject: $1 ?[2Jx", "\nAuthor: Ann\n",
+				"web=a.test/shop:2", "\n\nTraceback:\n  File ?[2J");
+	}
+
+	@Test
 	void rollbackListsPreviewsAndReturnsWithTheLoginsOfItsTarget() throws IOException {
 		this.user.dockerConfig("{\"auths\": {\"old.example.com\": {\"auth\": \"YTpi\"}}}");
 		this.user.node.json(PATH + "deploys", """
@@ -320,7 +352,7 @@ class DeployCommandTests {
 			.json(PATH + "rollback/preview", "{\"dockerInstance\": \"node2\", \"services\": " + PLAN + "}");
 		this.user.answer("rollback", "{\"done\": true}");
 		assertThat(this.user.run("rollback", "shop", "--list").lines().get(1))
-			.matches("7 +10 min ago +ada +web=shop:2 +rollback to 5");
+			.matches("7 +10 min ago +ada +rollback to 5 +web=shop:2");
 		assertThat(this.user.run("rollback", "shop", "--dry-run").out()).contains("web: It has a fixed port.");
 		assertThat(this.user.deploys).isEmpty();
 		assertThat(this.user.run("rollback", "shop").out()).isEqualTo("The project shop is rolled back on node2.\n");

@@ -89,7 +89,7 @@ final class Shop {
 
 	final DeployChecks checks;
 
-	private final DeploySequence sequence;
+	final DeploySequence sequence;
 
 	final DeployRecovery recovery;
 

@@ -38,19 +38,16 @@ class GitLabTests extends LabTests {
 
 	private static final String IDLE = "image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}";
 
-	/** Notes the requests in a file, and tunnels each to one server. */
+	/** Prints its requests, and tunnels each to one server. */
 	private static final String PROXY = """
 			my $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:3128", Listen => 8, ReuseAddr => 1) or die;
-			open STDOUT, ">", $ARGV[0];
-			open STDERR, ">&STDOUT";
 			$| = 1;
-			exit if fork;
-			alarm 300;
+			print "listening\\n";
 			while (my $client = $server->accept) {
 			  next if fork;
 			  close $server;
 			  while (<$client>) { last if /^\\r$/; print }
-			  my $git = IO::Socket::INET->new($ARGV[1]);
+			  my $git = IO::Socket::INET->new($ARGV[0]);
 			  syswrite $client, "HTTP/1.1 200 OK\\r\\n\\r\\n";
 			  my ($from, $to) = fork() ? ($client, $git) : ($git, $client);
 			  syswrite $to, $_ while sysread $from, $_, 4096;
@@ -90,7 +87,8 @@ class GitLabTests extends LabTests {
 	void pushDeploysOnceAndFailedBuildIsAProblemAndRollbackPauses() throws IOException {
 		Files.writeString(this.server.file("app/compose.yaml"),
 				COMPOSE.replace("image: busybox", "build: ../src\n    environment: [PASSWORD]"));
-		Files.writeString(this.server.file("src/Dockerfile"), "FROM busybox\nRUN echo built >/built\n");
+		Files.writeString(this.server.file("src/Dockerfile"),
+				"FROM busybox\nRUN echo built >/built; echo made-$((6*7)) the-secret\n");
 		this.server.push("app/page", "one");
 		assertThat(node1.send("PUT", "/cluster/secrets/PASSWORD?project=shop", "{\"value\": \"the-secret\"}").status())
 			.isEqualTo(200);
@@ -102,6 +100,10 @@ class GitLabTests extends LabTests {
 		this.server.allow(branch().path("deployKey").asString());
 		assertThat(run(0, "git", "check").out()).contains("is deployed on node2");
 		assertThat(inWeb("cat /page /built; echo $PASSWORD")).isEqualTo("onebuilt\nthe-secret");
+		assertThat(run(0, "history", "1").out())
+			.containsSubsequence("Subject: $(touch /tmp/message) <!channel>\nAuthor: a\n", "made-42 ***", "web: create",
+					"Container shop-web-1")
+			.doesNotContain("the-secret");
 
 		String second = this.server.push("app/page", "two");
 		await(150)
@@ -114,6 +116,9 @@ class GitLabTests extends LabTests {
 		run(1, "git", "check");
 		assertThat(problem("git-failed").path("output").asString()).contains("The build has failed");
 		assertThat(run(1, "git", "check").out()).containsSubsequence("no new commit", "broken-42");
+		assertThat(run(0, "history").out()).containsPattern("\n3 .* git +failed ");
+		assertThat(run(0, "history", "3").out()).containsSubsequence("Subject: ", "broken-42", "The build has failed");
+		assertThat(problem("deploy-failed").isMissingNode()).isTrue();
 		assertThat(inWeb("cat /page")).isEqualTo("two");
 
 		assertThat(run(0, "rollback").out()).contains("Pushes to main no longer deploy the project");
@@ -154,9 +159,10 @@ class GitLabTests extends LabTests {
 		this.server.push("app/page", "one");
 		String url = this.server.serveHttps().replace("/shop", "/page");
 		Path requests = this.folder.resolve("requests");
-		lab.run("shell", "node3", "perl", "-MIO::Socket::INET", "-e", PROXY, requests.toString(),
+		Process proxy = lab.startOn("node3", requests, "timeout", "600", "perl", "-MIO::Socket::INET", "-e", PROXY,
 				url.split("/", -1)[2]);
 		try {
+			await(60).untilAsserted(() -> assertThat(requests).content().contains("listening"));
 			lab.restartWithProxy("node3", "http://127.0.0.1:3128");
 			awaitWhole();
 			String body = JsonNodeFactory.instance.objectNode()
@@ -180,6 +186,7 @@ class GitLabTests extends LabTests {
 				.doesNotContain("Git ended", "level=");
 		}
 		finally {
+			proxy.descendants().forEach(ProcessHandle::destroyForcibly);
 			lab.run("restart", "node3");
 			awaitWhole();
 		}

@@ -293,7 +293,7 @@ class RepositoryTests extends AbstractFollowingTests {
 		assertRefused("app/page (filter=crypt)");
 		assertThat(this.store.get(SHOP.projectName()).check().attempt().output())
 			.containsOnlyOnce("Warning: The \"UPLOAD\" variable is not set.\n")
-			.contains("invalid spec:\n", ":/data\n")
+			.contains("invalid spec:\n  :/data\n")
 			.doesNotContain("level=");
 	}
 

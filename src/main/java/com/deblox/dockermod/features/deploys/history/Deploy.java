@@ -150,7 +150,7 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 		String interrupted = "The deploy was interrupted, and "
 				+ (isRolledBack ? "is rolled back." : "what it has created stays.");
 		return withoutContent(this.by, this.rollbackTo)
-			.withReport((failure() != null) ? described() : described().with(DeployReport.Failure.of(interrupted, "")));
+			.withReport((failure() != null) ? described() : described().with(DeployReport.Failure.of(interrupted)));
 	}
 
 	public DeployReport described() {
@@ -159,6 +159,14 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 	public DeployReport.@Nullable Failure failure() {
 		return described().failure();
+	}
+
+	public DeployNotes notes() {
+		return Objects.requireNonNullElse(described().notes(), DeployNotes.NONE);
+	}
+
+	boolean isFailedBuild() {
+		return Stream.ofNullable(failure()).anyMatch((failure) -> Boolean.TRUE.equals(failure.ofBuild()));
 	}
 
 	public Deploy withReport(DeployReport report) {

@@ -16,6 +16,7 @@ import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the last deploys of all projects on all nodes. Thread-safe.
@@ -87,6 +88,13 @@ public final class DeployHistory {
 
 	/** Returns the successful and the failed deploys of a project, the newest first. */
 	public List<Deploy> ended(ProjectId project) {
+		return withFailedBuilds(project).stream().filter((deploy) -> !deploy.isFailedBuild()).toList();
+	}
+
+	/**
+	 * As {@link #ended}, with the deploys that have not come further than their build.
+	 */
+	public List<Deploy> withFailedBuilds(ProjectId project) {
 		return withFailed()
 			.filter((deploy) -> deploy.project().equals(project)
 					&& (deploy.state() == Deploy.State.DONE || deploy.failure() != null))
@@ -106,22 +114,41 @@ public final class DeployHistory {
 	/**
 	 * Notes why a deploy has failed, and forgets the failures for which there is no room.
 	 */
-	public void noteFailure(Deploy begun, String error, String log) {
-		Deploy stored = this.map.copy().get(begun.key());
-		if (stored == null || stored.began() != begun.began()) {
-			return;
-		}
-		Deploy noted = (stored.report() != null || stored.state() != Deploy.State.FORGOTTEN) ? stored : begun.failed();
-		amend(noted.withReport(noted.described()
-			.with(DeployReport.Failure.of(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), log))));
-		List<Deploy> failed = withFailed().filter(
-				(one) -> one.state() == Deploy.State.FORGOTTEN && one.project().owner().equals(begun.project().owner()))
-			.sorted(Comparator.comparingLong(Deploy::began).reversed())
+	public void noteFailure(Deploy begun, String error) {
+		findRecord(begun).ifPresent((stored) -> {
+			Deploy noted = (stored.report() != null || stored.state() != Deploy.State.FORGOTTEN) ? stored
+					: begun.failed();
+			amend(noted.withReport(noted.described().with(DeployReport.Failure.of(shorten(error)))));
+			trimFailures(begun.project(), false);
+		});
+	}
+
+	/** A failed build is no problem, and neither ends one nor takes its place. */
+	void addFailedBuild(Deploy deploy, String error) {
+		put(deploy.withReport(deploy.described().with(new DeployReport.Failure(shorten(error), "", false, true)))
+			.failed());
+		trimFailures(deploy.project(), true);
+	}
+
+	private static String shorten(String error) {
+		return error.substring(0, Math.min(error.length(), LONGEST_ERROR));
+	}
+
+	private void trimFailures(ProjectId project, boolean ofBuilds) {
+		List<Deploy> failed = withFailed()
+			.filter((one) -> one.state() == Deploy.State.FORGOTTEN && one.isFailedBuild() == ofBuilds
+					&& one.project().owner().equals(project.owner()))
+			.sorted(Comparator.comparingLong(Deploy::began).thenComparingLong(Deploy::number).reversed())
 			.toList();
 		Stream
 			.concat(failed.stream().skip(FAILED_OF_OWNER),
-					failed.stream().filter((one) -> one.project().equals(begun.project())).skip(KEPT))
+					failed.stream().filter((one) -> one.project().equals(project)).skip(KEPT))
 			.forEach((one) -> put(one.forgotten()));
+	}
+
+	/** Finds a deploy as it is now, unless another one has taken its number. */
+	Optional<Deploy> findRecord(Deploy deploy) {
+		return Optional.ofNullable(this.map.copy().get(deploy.key())).filter(deploy::isSame);
 	}
 
 	/**
@@ -237,6 +264,11 @@ public final class DeployHistory {
 		}
 	}
 
+	/** Loses against all that others have written since the caller has seen it. */
+	void amend(Deploy seen, Deploy next) {
+		this.map.amend(seen, next);
+	}
+
 	public long now() {
 		return this.clock.millis();
 	}
@@ -277,11 +309,11 @@ public final class DeployHistory {
 			.filter((deploy) -> deploy.project().owner().equals(project.owner()) && !dropped.contains(deploy))
 			.sorted(Comparator.comparingLong(Deploy::began))
 			.toList();
-		long excess = ofOwner.stream().mapToLong((deploy) -> this.map.size(deploy.key())).sum()
+		long excess = ofOwner.stream().mapToLong(this::sizeWithoutNotes).sum()
 				- (project.owner().isEmpty() ? MOST_BYTES : MOST_BYTES_OF_USER);
 		for (Deploy deploy : ofOwner) {
 			if (excess > 0 && deploy.journal() == null && of(deploy.project()).indexOf(deploy) > 0) {
-				excess -= this.map.size(deploy.key());
+				excess -= sizeWithoutNotes(deploy);
 				dropped.add(deploy);
 			}
 		}
@@ -289,8 +321,16 @@ public final class DeployHistory {
 		return dropped;
 	}
 
+	private int sizeWithoutNotes(Deploy deploy) {
+		return this.map.size(deploy.key()) - sizeOfNotes(deploy);
+	}
+
+	static int sizeOfNotes(Deploy deploy) {
+		return JsonMapper.shared().writeValueAsString(deploy.notes()).length();
+	}
+
 	public void forget(ProjectId project) {
-		ended(project).forEach((deploy) -> put(deploy.forgotten()));
+		withFailedBuilds(project).forEach((deploy) -> put(deploy.forgotten()));
 	}
 
 	/** Returns all records of a project's deploys, the oldest first. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a deploy has changed, and how it has ended. Other versions read these names.
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author,
 		Map<String, String> changes, List<String> newImages, Map<String, Service> services, Map<String, String> logs,
 		Map<String, String> replaced, @Nullable Failure failure, List<Deploy.Image> pulled,
-		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings) {
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployNotes notes) {
 
 	public static final int MOST_FINDINGS = 100;
 
@@ -44,19 +46,25 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 		findings = Objects.requireNonNullElse(findings, List.of());
 	}
 
+	/** Returns the commit that a client has named, unless it is none. */
+	public static String readCommit(JsonNode json) {
+		String commit = json.path("commit").asString("");
+		return commit.matches("[\\w-]{1,80}") ? commit : "";
+	}
+
 	public static DeployReport of(String commit, @Nullable String author, List<Finding> findings) {
 		return new DeployReport(commit, author, Map.of(), List.of(), Map.of(), Map.of(), Map.of(), null, List.of(),
-				findings);
+				findings, null);
 	}
 
 	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
 		return new DeployReport(this.commit, this.author, changes, newImages, this.services, this.logs, this.replaced,
-				this.failure, this.pulled, this.findings);
+				this.failure, this.pulled, this.findings, this.notes);
 	}
 
 	public DeployReport ended(Map<String, Service> services, Map<String, String> replaced) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, services, this.logs, replaced,
-				this.failure, this.pulled, this.findings);
+				this.failure, this.pulled, this.findings, this.notes);
 	}
 
 	/** Returns the volumes that the replicas had without a name in the files. */
@@ -77,17 +85,23 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 				Stream.concat(repetition.findings.stream(), this.findings.stream().filter(Finding::accepted))
 					.distinct()
 					.limit(MOST_FINDINGS)
-					.toList());
+					.toList(),
+				this.notes);
 	}
 
 	DeployReport with(Failure failure) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
-				this.replaced, failure, this.pulled, this.findings);
+				this.replaced, failure, this.pulled, this.findings, this.notes);
+	}
+
+	public DeployReport with(DeployNotes notes) {
+		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
+				this.replaced, this.failure, this.pulled, this.findings, notes);
 	}
 
 	public DeployReport withPulled(List<Deploy.Image> pulled) {
 		return new DeployReport(this.commit, this.author, this.changes, this.newImages, this.services, this.logs,
-				this.replaced, this.failure, pulled, this.findings);
+				this.replaced, this.failure, pulled, this.findings, this.notes);
 	}
 
 	/**
@@ -121,17 +135,19 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 	/**
 	 * Why a deploy has not ended with the status 0.
 	 *
-	 * @param log the end of its output
+	 * @param log the end of its output, in a report without notes
 	 * @param open whether it is still a problem
+	 * @param ofBuild set if its build has failed, so that it has changed nothing
 	 */
-	public record Failure(String error, String log, boolean open) {
+	public record Failure(String error, String log, boolean open,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean ofBuild) {
 
-		static Failure of(String error, String log) {
-			return new Failure(error, log, true);
+		static Failure of(String error) {
+			return new Failure(error, "", true, null);
 		}
 
 		Failure closed() {
-			return new Failure(this.error, this.log, false);
+			return new Failure(this.error, this.log, false, this.ofBuild);
 		}
 
 	}

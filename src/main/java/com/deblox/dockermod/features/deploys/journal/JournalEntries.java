@@ -3,15 +3,19 @@ package com.deblox.dockermod.features.deploys.journal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.formats.ComposeText;
+import com.deblox.dockermod.base.formats.Transcript;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.checks.PresentDangers;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
@@ -20,6 +24,8 @@ import com.deblox.dockermod.features.deploys.extensions.Schedule;
 import com.deblox.dockermod.features.deploys.extensions.TaskMount;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.history.DeployNotes;
+import com.deblox.dockermod.features.deploys.history.DeployOutputs;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.history.FormerFiles;
 import com.deblox.dockermod.features.deploys.plan.ComposePlan;
@@ -29,7 +35,11 @@ import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.Goal;
 import com.deblox.dockermod.features.deploys.plan.Obstacle;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
+import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -42,11 +52,11 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 		Caller caller = run.context().caller();
 		Goal goal = run.plan().goal();
 		Long rollbackTo = run.request().rollbackTo();
-		boolean mayBeSplit = !this.places.unavailableHosts().isEmpty();
-		long number = this.history.nextNumber(run.project(), mayBeSplit);
-		String commit = this.history.find(run.project(), rollbackTo)
-			.map((earlier) -> earlier.described().commit())
-			.orElse(run.request().extras().commit());
+		long number = nextNumber(run.project());
+		Optional<Deploy> earlier = this.history.find(run.project(), rollbackTo);
+		String commit = earlier.map((one) -> one.described().commit()).orElse(run.request().extras().commit());
+		DeployNotes sent = run.request().extras().notes();
+		DeployNotes notes = sent.withCommitOf(earlier.map(Deploy::notes).orElse(sent)).cleaned(run.progress()::conceal);
 		Stream<Deploy.Image> built = run.request()
 			.images()
 			.built()
@@ -58,8 +68,30 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
 			.withFiles(goal.files(), goal.versions())
 			.with(Deploy.Journal.open(caller, this.places.self(), former))
-			.withReport(DeployReport.of(commit, author, PresentDangers.toRecord(run.plan())).withPulled(own));
+			.withReport(
+					DeployReport.of(commit, author, PresentDangers.toRecord(run.plan())).withPulled(own).with(notes));
 		return new JournalWriter(first, this.history, this.places, run.progress());
+	}
+
+	private long nextNumber(ProjectId project) {
+		boolean mayBeSplit = !this.places.unavailableHosts().isEmpty();
+		return this.history.nextNumber(project, mayBeSplit);
+	}
+
+	/** Stores what a client says about a build that has failed. */
+	public void addFailedBuild(DeployCall call, UnaryOperator<String> conceal) {
+		JsonNode json = ProjectDraft.parse(call.body(),
+				List.of("commit", "subject", "commitAuthor", "output", "error"));
+		String error = conceal.apply(Transcript.plain(json.path("error").stringValue("")));
+		if (error.isBlank()) {
+			throw BadRequests.badRequest("The field \"error\" has no text: say there why the build has failed");
+		}
+		Deploy deploy = Deploy
+			.running(call.project(), nextNumber(call.project()), this.history.now(), call.context().caller().name(),
+					null, ProjectLayout.of("/"))
+			.withReport(DeployReport.of(DeployReport.readCommit(json), call.author(), List.of())
+				.with(DeployNotes.read(json).cleaned(conceal)));
+		new DeployOutputs(this.history).keepFailedBuild(deploy, error);
 	}
 
 	/** Lists the image under each of its tags, because any of them would keep it. */

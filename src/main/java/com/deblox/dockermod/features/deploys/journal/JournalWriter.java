@@ -17,6 +17,7 @@ import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.history.DeployOutputs;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
@@ -75,6 +76,8 @@ public final class JournalWriter {
 	public void announce(DeployPlan plan, List<String> newImages) {
 		this.deploy = this.deploy.withReport(this.deploy.described().planned(plan.describeChanges(), newImages));
 		this.progress.add(Map.of("plan", plan.steps()));
+		this.progress.note("The plan:");
+		plan.steps().forEach((step) -> this.progress.note("  " + step.describe()));
 	}
 
 	/** From this entry on, a recovery repeats the deploy, and does not roll it back. */
@@ -138,9 +141,29 @@ public final class JournalWriter {
 		}
 	}
 
-	/** Gives the history the error and the end of the output. */
 	public void noteFailure(DeployFailure failure) {
-		this.history.noteFailure(this.first, this.progress.conceal(failure.getMessage()), this.progress.tail());
+		this.history.noteFailure(this.first, this.progress.conceal(failure.getMessage()));
+	}
+
+	/** Runs the rest of the deploy, and gives the history its output, however it ends. */
+	public void keepingOutput(Runnable rest) {
+		try {
+			rest.run();
+		}
+		finally {
+			keepOutput();
+		}
+	}
+
+	/** The result of the deploy does not depend on this. */
+	private void keepOutput() {
+		try {
+			new DeployOutputs(this.history).keep(this.first,
+					this.first.notes().followedBy(this.progress.transcript()).cleaned(this.progress::conceal));
+		}
+		catch (RuntimeException ex) {
+			this.progress.print("Warning: The history lacks this output: " + ex.getMessage());
+		}
 	}
 
 }

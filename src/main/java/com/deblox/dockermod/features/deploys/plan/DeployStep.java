@@ -56,6 +56,13 @@ public record DeployStep(String service, Action action, String image, long conta
 				this.limited, false);
 	}
 
+	/** Returns this step as one line. */
+	public String describe() {
+		return this.service + ": " + this.action.word() + " " + this.image
+				+ ((this.order != null) ? ", " + this.order.word() : "")
+				+ ((this.reason != null) ? ". " + this.reason : "");
+	}
+
 	public boolean is(Action... actions) {
 		return List.of(actions).contains(this.action);
 	}

@@ -9,6 +9,8 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileVersions;
 import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployNotes;
+import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.FolderChange;
@@ -47,7 +49,7 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 		JsonNode none = MissingNode.getInstance();
 		return new DeployRequest(origin, draft, layout, Images.missing(pinned, none),
 				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
-				new Extras("", List.of(), none, none, original, null));
+				new Extras("", DeployNotes.NONE, List.of(), none, none, original, null));
 	}
 
 	/**
@@ -117,13 +119,12 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * @param original in the preview of a copy, the project whose secrets it would get
 	 * @param restarted in a restart, its services, or an empty list for all
 	 */
-	public record Extras(String commit, List<String> skipped, JsonNode model, JsonNode data, @Nullable String original,
-			@Nullable List<String> restarted) {
+	public record Extras(String commit, DeployNotes notes, List<String> skipped, JsonNode model, JsonNode data,
+			@Nullable String original, @Nullable List<String> restarted) {
 
 		static Extras of(JsonNode json) {
-			String commit = json.at("/options/commit").asString("");
-			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "", DockerFormat.texts(json.path("skip")),
-					json.at("/options/model"), json.at("/options/data"), null,
+			return new Extras(DeployReport.readCommit(json.path("options")), DeployNotes.read(json.path("options")),
+					DockerFormat.texts(json.path("skip")), json.at("/options/model"), json.at("/options/data"), null,
 					json.has("services") ? DockerFormat.texts(json.path("services")) : null);
 		}
 

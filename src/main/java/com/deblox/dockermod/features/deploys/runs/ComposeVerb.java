@@ -14,6 +14,9 @@ public enum ComposeVerb {
 	/** Deploys the files of a client's folder. */
 	DEPLOY("deploy"), PREVIEW_DEPLOY("preview-deploy"),
 
+	/** Only notes in the history that the build of a client has failed. */
+	FAILED_BUILD("failed-build"),
+
 	/** Deploys the files and the images of an earlier deploy. */
 	ROLLBACK("rollback"), PREVIEW_ROLLBACK("preview-rollback"),
 
@@ -54,7 +57,7 @@ public enum ComposeVerb {
 	}
 
 	public boolean concernsDeploy() {
-		return this == DEPLOY || this == PREVIEW_DEPLOY;
+		return this == DEPLOY || this == PREVIEW_DEPLOY || this == FAILED_BUILD;
 	}
 
 }

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.bytes.ProducedStream;
+import com.deblox.dockermod.base.formats.Transcript;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import org.jspecify.annotations.Nullable;
 import org.springframework.modulith.NamedInterface;
@@ -36,6 +37,8 @@ public final class RunOutput {
 	private static final Duration SILENCE = Duration.ofSeconds(10);
 
 	private final Deque<String> lines = new ArrayDeque<>();
+
+	private final Transcript transcript = new Transcript();
 
 	private final Runnable whenOver;
 
@@ -76,8 +79,20 @@ public final class RunOutput {
 
 	public synchronized void print(String line) {
 		if (!line.isBlank() && !this.isOver) {
-			add(Map.of("line", shorten(conceal(line))));
+			String shown = shorten(conceal(line));
+			this.transcript.add(shown);
+			add(Map.of("line", shown));
 		}
+	}
+
+	/** Adds a line only to the {@link #transcript}, for what clients get as JSON. */
+	public void note(String line) {
+		this.transcript.add(conceal(line));
+	}
+
+	/** Returns the printed text, without its middle if it is long. */
+	public String transcript() {
+		return this.transcript.text();
 	}
 
 	/** Prints what happens to a container, as compose does. */
@@ -86,8 +101,9 @@ public final class RunOutput {
 				+ event);
 	}
 
+	/** Compose begins its lines with one space, while more are part of a traceback. */
 	private static String shorten(String line) {
-		return line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
+		return line.substring(0, Math.min(line.length(), LONGEST_LINE)).stripTrailing().replaceFirst("^ (?=\\S)", "");
 	}
 
 	/** Ends the run, with its failure or {@code null}. */

@@ -58,7 +58,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 	/** Ends a deploy that could not write its journal or its files. */
 	public void rollBackFiles(DeployRun run, Deploy deploy, RuntimeException cause) {
 		this.settlement.settle(deploy, run.context(), run.progress());
-		this.history.noteFailure(deploy, String.valueOf(cause.getMessage()), "");
+		this.history.noteFailure(deploy, run.progress().conceal(String.valueOf(cause.getMessage())));
 	}
 
 	/**

@@ -66,10 +66,9 @@ class DeployHistoryLabTests extends LabTests {
 		deploy(SITE.formatted("two"));
 		this.shop.write("compose.yaml", SITE.formatted("bad"));
 		assertThat(this.shop.tryDeploy().status()).isEqualTo(1);
-		assertThat(this.shop.run("rollback", "shop", "--list"))
-			.containsPattern("3 .*alice .*failed +" + commit + ".*web: variable V");
-		assertThat(this.shop.run("rollback", "shop", "--show=3")).contains("Rolling back", "starting bad",
-				"is rolled back");
+		assertThat(this.shop.run("rollback", "shop", "--list")).containsPattern("3 .*alice .*failed +web +" + commit);
+		assertThat(this.shop.run("rollback", "shop", "--show=3")).contains("web: variable V", "Rolling back",
+				"starting bad", "is rolled back");
 		assertThat(this.shop.node().send("GET", "/cluster/problems").text()).contains("deploy-failed", "starting bad");
 		LabNode robert = as("robert");
 		assertThat(robert.send("GET", "/cluster/problems").text()).doesNotContain("shop");

@@ -68,7 +68,7 @@ class DeployHistoryTests {
 		for (int i = 0; i < 7; i++) {
 			Deploy failed = deploy(SHOP, this.history.nextNumber(SHOP, false), "secret").failed();
 			this.history.put(failed);
-			this.history.noteFailure(failed, "no database", "");
+			this.history.noteFailure(failed, "no database");
 		}
 		assertThat(this.history.ended(SHOP)).allMatch((one) -> one.files().isEmpty())
 			.map(Deploy::number)
@@ -79,6 +79,46 @@ class DeployHistoryTests {
 			.contains("'dockermod history -p ", " 7'");
 		this.history.put(deploy(SHOP, 8, "x"));
 		assertThat(new FailedDeploys(this.history, (project) -> Optional.empty()).problems()).isEmpty();
+	}
+
+	@Test
+	void failedBuildsAreBoundedAndNeitherRaiseNorEndAProblem() {
+		DeployOutputs outputs = new DeployOutputs(this.history);
+		outputs.keepFailedBuild(deploy(SHOP, 1, ""), "no compiler");
+		assertThat(new FailedDeploys(this.history, (project) -> Optional.empty()).problems()).isEmpty();
+		Deploy failed = deploy(SHOP, 2, "").failed();
+		this.history.put(failed);
+		for (int i = 0; i < 7; i++) {
+			outputs.keepFailedBuild(deploy(SHOP, this.history.nextNumber(SHOP, false), ""), "no compiler");
+		}
+		assertThat(this.history.withFailedBuilds(SHOP)).map(Deploy::number).containsExactly(9L, 8L, 7L, 6L, 5L, 2L);
+		assertThat(this.history.findOpenFailure(SHOP)).map(Deploy::number).contains(2L);
+		this.history.forget(SHOP);
+		assertThat(this.history.withFailed()).isEmpty();
+	}
+
+	@Test
+	void outputsOfAnOwnerAreBoundedAndCostNoVersion() {
+		DeployNotes notes = new DeployNotes("Fix it", "Ann", ("x".repeat(99) + "\n").repeat(300), "");
+		for (long number = 1; number <= 20; number++) {
+			Deploy deploy = deploy(new ProjectId("shop" + number % 4, "ann", "node1"), number, "x".repeat(45_000));
+			this.history.put(deploy);
+			new DeployOutputs(this.history).keep(deploy, notes);
+			assertThat(this.history.trim(deploy.project())).isEmpty();
+		}
+		assertThat(this.history.all()).hasSize(20)
+			.allSatisfy((deploy) -> assertThat(deploy.notes())
+				.isEqualTo((deploy.number() > 4) ? notes : new DeployNotes("Fix it", "Ann", DeployNotes.DROPPED, "")));
+	}
+
+	@Test
+	void notesOfAClientBecomeBoundedTextWithoutSecrets() {
+		DeployNotes notes = new DeployNotes("Set hunter2\u001b]0;x\n" + "y".repeat(500), "Ann\u202e",
+				"hun\u001b[1mter2\n" + "line\n".repeat(50_000), "")
+			.cleaned((text) -> text.replace("hunter2", "***"));
+		assertThat(notes.subject()).startsWith("Set ***?]0;x?y").hasSize(200);
+		assertThat(notes.commitAuthor()).isEqualTo("Ann?");
+		assertThat(notes.output()).startsWith("***\nline").hasSizeBetween(31_000, 32_000);
 	}
 
 }
