@@ -15,43 +15,59 @@
 
   let { project, files }: { project: string; files: string } = $props();
 
-  const answer = new Answer<{ secrets: Secret[]; unasked?: string[] }>(() => `/cluster/secrets?project=${encodeURIComponent(project)}`);
+  const answer = new Answer<{ secrets: Secret[]; unasked?: string[]; owner?: string }>(() => `/cluster/secrets?project=${encodeURIComponent(project)}`);
+  const branches = new Answer<{ branches: { project: string; owner: string; paused: boolean }[] }>(() => '/cluster/git');
 
   let edited = $state.raw<Partial<Secret>>();
   let removed = $state.raw<Secret>();
+  let hasChanged = $state(false);
 
   const secrets = $derived(answer.value?.secrets ?? []);
 
-  const pathOf = ({ name = '', project: scope = project, owner }: Partial<Secret>) => `/cluster/secrets/${encodeURIComponent(name)}?${new URLSearchParams({ project: scope, ...(owner && { owner }) })}`;
+  const envFiles = $derived([...new Set(secrets.flatMap((each) => each.envFiles ?? []))]);
+  const branch = $derived(branches.value?.branches.find((each) => each.project === project && each.owner === answer.value?.owner && !each.paused));
 
-  async function change(secret: Partial<Secret>, method: string, body?: object): Promise<void> {
-    await node.ask(pathOf(secret), { method, body });
+  const queryOf = ({ project: scope = project, owner }: Partial<Secret>) => new URLSearchParams({ project: scope, ...(owner && { owner }) });
+
+  async function change(path: string, method: string, body?: object): Promise<void> {
+    await node.ask(path, { method, body });
     edited = removed = undefined;
+    hasChanged = true;
     answer.reload();
   }
 </script>
 
 <div class="bar">
-  <span class="soft">A deploy gives a secret to the services that use it. The web UI never shows a value.</span>
-  <button class="push" onclick={() => (edited = {})}><Plus /> New secret</button>
+  <span class="soft">A deploy gives secrets and variables to the services that use them. The web UI never shows the value of a secret.</span>
+  <button class="push" onclick={() => (edited = { value: '' })}><Plus /> New variable</button>
+  <button onclick={() => (edited = {})}><Plus /> New secret</button>
 </div>
 {#if answer.error}<Warning tone="bad" text={answer.error} />{/if}
 {#if answer.value?.unasked?.length}<Warning text="The containers on {answer.value.unasked.join(', ')} are not listed, and no secret can be removed, until all hosts answer." />{/if}
-{#if secrets.some(({ outdated }) => outdated?.length)}
-  <Warning text="Some containers have an old value until the next deploy.">{#snippet actions()}<a class="button" href={files}>Review and deploy</a>{/snippet}</Warning>
+{#if hasChanged || secrets.some(({ outdated }) => outdated?.length)}
+  {#if branch}
+    <Warning text="Containers keep their old values until the next push. To apply the new ones now, run 'dockermod git check --again -p {project}{branch.owner ? ` --owner ${branch.owner}` : ''}'." />
+  {:else}
+    <Warning text="Containers keep their old values until the next deploy. A build gets new ones only from 'dockermod deploy'.">{#snippet actions()}<a class="button" href={files}>Review and deploy</a>{/snippet}</Warning>
+  {/if}
 {/if}
 {#if secrets.length > 0}
   <table class="panel fitted">
-    <thead><tr><th>Secret</th><th>Used by</th><th>Last change</th><th><span class="unseen">Actions</span></th></tr></thead>
+    <thead><tr><th>Name</th><th>Value</th><th>Used by</th><th>Last change</th><th><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
       {#each secrets as secret (`${secret.owner}/${secret.project}/${secret.name}`)}
         {const { name, outdated = [], changed, by } = $derived(secret)}
         {const usedBy = $derived([...(secret.usedBy ?? []), ...(secret.neededBy ?? [])])}
         <tr>
-          <td class="long"><strong class="mono">{name}</strong> {#if !secret.project}<span class="badge soft">all projects</span>{/if}</td>
+          <td class="long">
+            <strong class="mono">{name}</strong>
+            {#if !secret.project}<span class="badge soft">all projects</span>{/if}
+            {#each secret.envFiles ?? [] as file (file)}<span class="badge soft">{file}</span>{/each}
+          </td>
+          <td class="long" data-title="Value">{#if secret.value === undefined}<span class="soft">secret</span>{:else}<span class="mono">{secret.value}</span>{/if}</td>
           <td class="long" data-title="Used by">
             {usedBy.join(', ')}
-            {#if outdated.length > 0}<span class="warn">{outdated.join(', ')} (old value)</span>{:else if usedBy.length === 0}<span class="soft">no container</span>{/if}
+            {#if outdated.length > 0}<span class="warn">{outdated.join(', ')} (old value)</span>{:else if usedBy.length === 0 && secret.value === undefined}<span class="soft">no container</span>{/if}
           </td>
           <td class="soft" title={exact(changed)}>{ago(Date.parse(changed), clock.now)} by {person(by)}</td>
           <td class="buttons">
@@ -63,14 +79,14 @@
     </tbody>
   </table>
 {:else if answer.value}
-  <Empty icon={KeyRound} title="No secrets yet"><p>Keep a password here instead of in <code>.env</code>, and write <code>{'${NAME:?}'}</code> in the compose file.</p></Empty>
+  <Empty icon={KeyRound} title="No secrets or variables yet"><p>Keep a password or a domain here instead of in <code>.env</code>, and write <code>{'${NAME:?}'}</code> in the compose file. <code>dockermod secret set --env-file .env</code> imports a whole file.</p></Empty>
 {/if}
 
 {#if edited}
-  <SecretDialog name={edited.name} taken={secrets.filter((each) => each.project).map(({ name }) => name)} onset={(name, body) => change({ ...edited, name }, 'PUT', body)} onclose={() => (edited = undefined)} />
+  <SecretDialog secret={edited} {envFiles} taken={secrets.filter((each) => each.project).map(({ name }) => name)} onset={(body) => change(`/cluster/secrets?${queryOf(edited!)}`, 'PUT', body)} onclose={() => (edited = undefined)} />
 {:else if removed}
-  <FormDialog title="Remove {removed.name}?" action="Remove" isDangerous onsubmit={() => change(removed!, 'DELETE')} onclose={() => (removed = undefined)}>
-    <p>You cannot get its value back{removed.project ? '' : ', and all projects lose it'}. The node refuses while a container has it.</p>
+  <FormDialog title="Remove {removed.name}?" action="Remove" isDangerous onsubmit={() => change(`/cluster/secrets/${encodeURIComponent(removed!.name)}?${queryOf(removed!)}`, 'DELETE')} onclose={() => (removed = undefined)}>
+    <p>You cannot get its value back{removed.project ? '' : ', and all projects lose it'}. {removed.value !== undefined || removed.envFiles?.length ? 'Containers keep it until the next deploy.' : 'The node refuses while a container has it.'}</p>
   </FormDialog>
 {/if}
 

@@ -68,7 +68,7 @@ export interface Deployed {
   files?: Record<string, string>;
 }
 
-/** A secret without its value. Its project is empty if all projects of its owner can use it. */
+/** A secret without its value, or a variable. Its project is empty if all projects of its owner can use it. */
 export interface Secret {
   name: string;
   project: string;
@@ -78,6 +78,9 @@ export interface Secret {
   usedBy?: string[];
   neededBy?: string[];
   outdated?: string[];
+  /** Only a variable has it. */
+  value?: string;
+  envFiles?: string[];
 }
 
 /** What the purge of a project would remove, and why it keeps the rest. */

@@ -79,7 +79,7 @@ final class Subcommands {
 			Subcommand.member("git check", Trait.CHANGE), Subcommand.member("git connect", Trait.CHANGE),
 			Subcommand.member("git disconnect", Trait.CHANGE), Subcommand.member("git pause", Trait.CHANGE),
 			Subcommand.member("git resume", Trait.CHANGE),
-			Subcommand.of("secret", "Keep the passwords of projects in the cluster", SecretCommand::new),
+			Subcommand.of("secret", "Keep the passwords and variables of projects", SecretCommand::new),
 			Subcommand.member("secret remove", Trait.CHANGE), Subcommand.member("secret set", Trait.CHANGE));
 
 	private static final List<Subcommand> CONTAINERS = List.of(

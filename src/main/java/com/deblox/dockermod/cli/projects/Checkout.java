@@ -36,6 +36,16 @@ record Checkout(CliEnvironment environment, Path folder) {
 			.ifPresent((parts) -> options.put("commitAuthor", parts[0].strip()).put("subject", parts[1].strip()));
 	}
 
+	/** Returns the whole id of the commit. */
+	Optional<String> findHead() {
+		return git("rev-parse", "--verify", "HEAD");
+	}
+
+	/** Whether git ignores a file, and does not track it. */
+	boolean ignores(Path file) {
+		return git("check-ignore", "--quiet", "--", file.toString()).isPresent();
+	}
+
 	/** Lists the files that git tracks in the folder, by their paths there. */
 	List<String> listTracked() {
 		return git("ls-files", "-z").stream()

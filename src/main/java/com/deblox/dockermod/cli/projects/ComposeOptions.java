@@ -113,6 +113,10 @@ final class ComposeOptions {
 		return composeFiles.isEmpty() ? here : composeFiles.getFirst().resolveSibling("");
 	}
 
+	boolean namesProfiles() {
+		return !this.profiles.isEmpty();
+	}
+
 	/** Whether compose would read no {@code .env}, even if the folder had one. */
 	boolean skipsDotEnv(LocalCompose compose) {
 		return !this.envFiles.isEmpty() || isDotEnvOff(compose)

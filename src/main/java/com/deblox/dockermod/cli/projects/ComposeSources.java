@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.ComposeService;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -41,7 +42,7 @@ import static com.deblox.dockermod.cli.projects.YamlNodes.text;
 
 /**
  * The further files and the variables that compose reads for a project. Its model has no
- * trace of them, so this class follows the references in files that compose has accepted.
+ * trace of them, so this class follows the references in the files.
  */
 final class ComposeSources {
 
@@ -52,6 +53,8 @@ final class ComposeSources {
 
 	/** Compose replaces no variables in the comments and single quotes of an env file. */
 	private static final Pattern LITERAL = Pattern.compile("(?m)^[ \\t]*#.*|^[\\w .-]+[=:] *'[^']*'");
+
+	private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[ \\t]*(?:export +)?([A-Za-z_]\\w*)[ \\t]*=");
 
 	private final LocalProject project;
 
@@ -65,11 +68,19 @@ final class ComposeSources {
 
 	private final Set<String> services = new TreeSet<>();
 
+	/** The variables in the settings that others can see. */
+	private final Set<String> publicVariables = new TreeSet<>();
+
+	private final ServiceEnvFiles envFiles = new ServiceEnvFiles();
+
 	private final Set<List<Object>> visited = new HashSet<>();
 
 	ComposeSources(LocalProject project) {
 		this.project = project;
 		project.envFiles().forEach(this::readEnvFile);
+		if (project.stored().entries().containsKey(SecretPlaceholder.PROFILES)) {
+			this.variables.add(SecretPlaceholder.PROFILES);
+		}
 		project.composeFiles().forEach((file) -> readProject(file, new Scope(project.directory(), project.envFiles())));
 	}
 
@@ -81,6 +92,19 @@ final class ComposeSources {
 	/** Returns the services of all profiles. */
 	Set<String> services() {
 		return this.services;
+	}
+
+	Set<String> publicVariables() {
+		return this.publicVariables;
+	}
+
+	ServiceEnvFiles envFiles() {
+		return this.envFiles;
+	}
+
+	/** Returns the names that an env file gives a value. */
+	static Stream<String> assignedIn(Path envFile) {
+		return ASSIGNMENT.matcher(read(envFile)).results().map((found) -> found.group(1)).distinct();
 	}
 
 	/** Returns the values that the files use, and that a node cannot find in them. */
@@ -123,11 +147,14 @@ final class ComposeSources {
 	}
 
 	private void readProject(Path file, Scope scope) {
+		// compose has yet to refuse files that include each other
+		if (!this.visited.add(List.of(file, scope.directory()))) {
+			return;
+		}
 		for (Node document : documents(file)) {
 			items(get(document, "include")).forEach((include) -> readInclude(include, scope));
 			this.services.addAll(entries(get(document, "services")).keySet());
-			entries(get(document, "services")).forEach((name, service) -> readService(service, document, scope,
-					this.project.model().path("services").has(name)));
+			entries(get(document, "services")).forEach((name, service) -> readService(name, service, document, scope));
 			entries(get(document, "configs")).values()
 				.forEach((entry) -> this.variables.add(text(get(entry, "environment"))));
 			entries(get(document, "secrets")).values()
@@ -144,7 +171,7 @@ final class ComposeSources {
 		Path directory = named.isEmpty() ? paths.getFirst().resolveSibling("")
 				: outer.directory().resolve(named).normalize();
 		List<Path> envFiles = new ArrayList<>(add(get(include, "env_file"), outer));
-		if (get(include, "env_file") == null && Files.isRegularFile(directory.resolve(".env"))) {
+		if (get(include, "env_file") == null && isRead(directory.resolve(".env"))) {
 			envFiles.add(directory.resolve(".env"));
 			this.files.putIfAbsent(directory.resolve(".env"), this.files.getOrDefault(paths.getFirst(), true));
 		}
@@ -156,11 +183,16 @@ final class ComposeSources {
 	/**
 	 * Of a service whose profile is off, compose reads only the files that it extends.
 	 */
-	private void readService(@Nullable Node service, Node document, Scope scope, boolean isActive) {
-		if (service == null || !this.visited.add(List.of(service, isActive))) {
+	private void readService(String own, @Nullable Node service, Node document, Scope scope) {
+		if (service == null || !this.visited.add(List.of(service, own))) {
 			return;
 		}
-		if (isActive) {
+		entries(service).forEach((key, value) -> {
+			if (!SecretPlaceholder.PRIVATE.contains(key) && !key.startsWith("x-")) {
+				notePublic(value);
+			}
+		});
+		if (this.project.model().path("services").has(own)) {
 			Stream.of("env_file", "label_file")
 				.flatMap((key) -> items(get(service, key)).stream())
 				.flatMap((item) -> add((item instanceof MappingNode) ? get(item, "path") : item, scope).stream())
@@ -170,11 +202,26 @@ final class ComposeSources {
 		Node parent = get(service, "extends");
 		String name = interpolate((parent instanceof MappingNode) ? get(parent, "service") : parent, scope);
 		if (get(parent, "file") == null) {
-			readService(get(get(document, "services"), name), document, scope, isActive);
+			readService(own, get(get(document, "services"), name), document, scope);
 		}
 		for (Path file : add(get(parent, "file"), scope)) {
-			documents(file).forEach((other) -> readService(get(get(other, "services"), name), other,
-					new Scope(file.resolveSibling(""), scope.envFiles()), isActive));
+			if (this.visited.add(List.of(file, name, own))) {
+				documents(file).forEach((other) -> readService(own, get(get(other, "services"), name), other,
+						new Scope(file.resolveSibling(""), scope.envFiles())));
+			}
+		}
+		if (!this.project.stored().envFiles().isEmpty()) {
+			this.envFiles.add(own, get(service, "env_file"), (path) -> resolve(interpolate(path, scope), scope));
+		}
+	}
+
+	private void notePublic(Node node) {
+		if (this.visited.add(List.of(node))) {
+			VARIABLE.matcher(text(node).replace("$$", ""))
+				.results()
+				.forEach((found) -> this.publicVariables.add(found.group(1)));
+			items(node).forEach(this::notePublic);
+			entries(node).values().forEach(this::notePublic);
 		}
 	}
 
@@ -204,16 +251,26 @@ final class ComposeSources {
 	private List<Path> add(@Nullable Node paths, Scope scope) {
 		List<Path> added = new ArrayList<>();
 		for (Node item : items(paths)) {
-			String path = interpolate(item, scope).replaceFirst("^~(?=/)",
-					Matcher.quoteReplacement(String.valueOf(this.project.compose().environment().home())));
-			// a URL of git or of a registry is no path on Windows
-			Path file = scope.directory().resolve(path.matches("(\\w+://|git@).*") ? "" : path).normalize();
-			if (Files.isRegularFile(file)) {
-				this.files.merge(file, !Path.of(path).isAbsolute(), Boolean::logicalOr);
+			String path = interpolate(item, scope);
+			Path file = resolve(path, scope);
+			this.variables.addAll(this.project.stored().envFiles().getOrDefault(file, List.of()));
+			if (isRead(file)) {
+				this.files.merge(file, !path.startsWith("~/") && !Path.of(path).isAbsolute(), Boolean::logicalOr);
 				added.add(file);
 			}
 		}
 		return added;
+	}
+
+	private boolean isRead(Path file) {
+		return Files.isRegularFile(file) && !this.project.stored().replaced().contains(file);
+	}
+
+	private Path resolve(String text, Scope scope) {
+		String path = text.replaceFirst("^~(?=/)",
+				Matcher.quoteReplacement(String.valueOf(this.project.compose().environment().home())));
+		// a URL of git or of a registry is no path on Windows
+		return scope.directory().resolve(path.matches("(\\w+://|git@).*") ? "" : path).normalize();
 	}
 
 	private String interpolate(@Nullable Node node, Scope scope) {

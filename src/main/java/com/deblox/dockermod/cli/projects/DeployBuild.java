@@ -75,7 +75,7 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 	 * @param failed learns that the build has failed
 	 * @param deploy sends that request
 	 */
-	void run(ObjectNode options, Consumer<CommandException> failed, Runnable deploy) {
+	void run(LocalTasks tasks, ObjectNode options, Consumer<CommandException> failed, Runnable deploy) {
 		if (this.services.isEmpty()) {
 			deploy.run();
 			return;
@@ -84,7 +84,7 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 				this.services);
 		tags.removeFormer();
 		try {
-			build(tags, failed)
+			build(tasks, tags, failed)
 				.forEach((service) -> options.withObjectProperty("builtAs").put(service, tags.of(service)));
 			deploy.run();
 		}
@@ -98,9 +98,10 @@ record DeployBuild(Invocation command, LocalProject project, List<String> servic
 		cleanUp(tags);
 	}
 
-	private List<String> build(BuildTags tags, Consumer<CommandException> failed) {
+	private List<String> build(LocalTasks tasks, BuildTags tags, Consumer<CommandException> failed) {
 		try {
-			return new ProjectBuild(this.command, this.host, tags.toComposeFile()).runAll(this.project, this.services);
+			return new ProjectBuild(this.command, this.host, tags.toComposeFile()).runAll(this.project, tasks,
+					this.services);
 		}
 		catch (CommandException ex) {
 			failed.accept(ex);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.base.formats.IntendedCluster;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.ClusterNotice;
@@ -149,7 +150,7 @@ public final class DeployCommand implements Callable<Integer> {
 			.of(Stream.concat(project.imagesWithout(built).stream(), tasks.pulledImages()).toList()));
 
 		ProjectRun run = new ProjectRun(this.parent, project.name());
-		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, project, files, built, request, new SentOutput(
+		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, tasks, files, built, request, new SentOutput(
 				this.parent, Stream.concat(Stream.of(project), tasks.each().values().stream()).toList()));
 		return this.dryRun ? deploy.applyAsInt(run) : this.turn.during(run, this.node, false, deploy);
 	}
@@ -164,13 +165,29 @@ public final class DeployCommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Reads the model. If compose needs variables that this folder lacks, it gets those
-	 * of the project's folder on its host.
+	 * Reads the model, with the values of the cluster and the commit. If compose needs
+	 * variables that this folder lacks, it gets those of the project's folder on its
+	 * host.
 	 */
 	private LocalProject read(LocalProject located) {
-		Map<String, String> secrets = SecretCommand.placeholders(this.parent.node(), located);
+		LocalProject project = located.with(StoredValues.of(this.parent.node(), located), this.compose.namesProfiles());
+		Map<String, String> commit = new Checkout(this.parent.environment(), located.directory()).findHead()
+			.filter((id) -> this.parent.environment().variable(SecretPlaceholder.COMMIT) == null)
+			.map((id) -> Map.of(SecretPlaceholder.COMMIT, id))
+			.orElse(Map.of());
+		project = project.with(commit, null);
 		try {
-			return located.read(secrets);
+			return readWithHost(project.stored().envFiles().isEmpty() ? project
+					: project.with(Map.of(), new ComposeSources(project).envFiles().write(project.stored())));
+		}
+		catch (CommandException ex) {
+			throw StoredValues.explain(ex, this.parent.node(), project);
+		}
+	}
+
+	private LocalProject readWithHost(LocalProject located) {
+		try {
+			return located.read(Map.of());
 		}
 		catch (CommandException ex) {
 			Map<String, String> ofHost = (located.envFiles().isEmpty() && !this.compose.skipsDotEnv(located.compose()))
@@ -178,7 +195,7 @@ public final class DeployCommand implements Callable<Integer> {
 			if (ofHost.isEmpty()) {
 				throw ex;
 			}
-			return located.read(secrets, ofHost);
+			return located.read(ofHost);
 		}
 	}
 
@@ -203,8 +220,9 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 	}
 
-	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, ObjectNode request,
+	private int deploy(ProjectRun run, LocalTasks tasks, DeployFiles files, List<String> built, ObjectNode request,
 			SentOutput output) {
+		LocalProject project = tasks.project();
 		ObjectNode options = request.withObjectProperty("options");
 		SentSnapshots snapshots = new SentSnapshots(this.parent.node(), project, files, this.node);
 		snapshots.addTo(options, false);
@@ -223,6 +241,7 @@ public final class DeployCommand implements Callable<Integer> {
 		files.removeBuildSecrets(request.withObjectProperty("files"), preview.path("onHost").asBoolean(true),
 				this.parent.err());
 		files.print(out, isSameFolder);
+		project.stored().describeReplaced(project).forEach(out::printNow);
 		snapshots.print(out, isSameFolder);
 		if (!request.path("logins").isEmpty()) {
 			out.printNow("Logins: " + String.join(", ", request.path("logins").propertyNames()));
@@ -239,7 +258,7 @@ public final class DeployCommand implements Callable<Integer> {
 			run.printWarnings(preview);
 			return ExitStatus.SUCCESS;
 		}
-		build.run(options, (failure) -> output.reportFailedBuild(run, home, options, failure), () -> {
+		build.run(tasks, options, (failure) -> output.reportFailedBuild(run, home, options, failure), () -> {
 			snapshots.send(options, isSameFolder, out);
 			output.addTo(options);
 			run.follow("deploy", home, request);

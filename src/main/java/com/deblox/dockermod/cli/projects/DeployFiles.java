@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.formats.ModelDigest;
-import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -325,12 +324,9 @@ final class DeployFiles {
 	void print(LinePrinter out, boolean isSameFolder) {
 		out.print("Files: " + Stream.concat(this.texts.keySet().stream(), this.outside.keySet().stream())
 			.collect(Collectors.joining(", ")));
-		this.variables.entrySet()
+		this.variables.keySet()
 			.stream()
-			.collect(Collectors.groupingBy(
-					(each) -> SecretPlaceholder.PATTERN.matcher(each.getValue()).matches()
-							? "Secrets of the cluster, which take priority over your shell and .env: " : "Variables: ",
-					TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))))
+			.collect(Collectors.groupingBy(this.project.stored()::headingOf, TreeMap::new, Collectors.joining(", ")))
 			.forEach((heading, names) -> out.print(heading + names));
 		if (!this.proxies.isEmpty()) {
 			out.print("Proxies, from Docker's config.json: " + String.join(", ", this.proxies.propertyNames()));

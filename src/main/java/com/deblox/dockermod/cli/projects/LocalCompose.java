@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import com.deblox.dockermod.base.formats.ComposeText;
-import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.base.settings.ParserError;
 import com.deblox.dockermod.cli.CliEnvironment;
@@ -46,6 +45,19 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		}
 		catch (IOException ex) {
 			return new LocalCompose(environment, real);
+		}
+	}
+
+	/** Writes a file for compose, which goes when the command ends. */
+	static Path temporary(String suffix, String text) {
+		try {
+			Path file = Files.createTempFile("dockermod", suffix);
+			file.toFile().deleteOnExit();
+			return Files.writeString(file, text);
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					"A temporary file cannot be written (" + ex + "): free some space", ex);
 		}
 	}
 
@@ -129,9 +141,8 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		catch (JacksonException ex) {
 			reason = "Its output is not JSON: " + ParserError.describe(ex);
 		}
-		throw !isInstalled() ? notInstalled()
-				: new CommandException(ExitStatus.FAILED, "'docker compose config' fails for this project:\n"
-						+ CliJson.printable(SecretPlaceholder.explain(reason)) + remedyFor(reason));
+		throw !isInstalled() ? notInstalled() : new CommandException(ExitStatus.FAILED,
+				"'docker compose config' fails for this project:\n" + CliJson.printable(reason) + remedyFor(reason));
 	}
 
 	private static String remedyFor(String error) {
@@ -139,8 +150,9 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 			return "\nCompose cannot print 'build.ssh' with a path: write 'ssh: [default]', and give the key to an agent, "
 					+ "as in: ssh-agent sh -c 'ssh-add KEY && dockermod deploy'";
 		}
-		return error.contains("required variable")
-				? "\nSet the variable in your shell, in .env, or with 'dockermod secret set'" : "";
+		return error.contains("couldn't find env file")
+				? "\nIf git ignores it, leave out --env-file, and store its values in the cluster: 'dockermod secret set -p PROJECT --env-file FILE'"
+				: "";
 	}
 
 	private boolean isInstalled() {

@@ -1,14 +1,17 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,27 +26,60 @@ import tools.jackson.databind.node.ObjectNode;
  * @param ofHost the variables that come from the {@code .env} in the project's folder on
  * its host
  * @param model the output of {@code docker compose config}
+ * @param stored what the cluster keeps for it
  */
 public record LocalProject(LocalCompose compose, List<String> flags, Path directory, List<Path> composeFiles,
-		List<Path> envFiles, List<String> profiles, boolean isSearched, Set<String> ofHost, JsonNode model) {
+		List<Path> envFiles, List<String> profiles, boolean isSearched, Set<String> ofHost, JsonNode model,
+		StoredValues stored) {
 
-	/** Lets compose read the model, with further variables that take priority. */
-	LocalProject read(Map<String, String> variables) {
-		return read(variables, Map.of());
+	public LocalProject(LocalCompose compose, List<String> flags, Path directory, List<Path> composeFiles,
+			List<Path> envFiles, List<String> profiles, boolean isSearched, Set<String> ofHost, JsonNode model) {
+		this(compose, flags, directory, composeFiles, envFiles, profiles, isSearched, ofHost, model, StoredValues.NONE);
 	}
 
 	/**
-	 * Also gives compose the variables of the host's {@code .env} that nothing else sets.
+	 * Gives compose the values of the cluster, which take priority, and drops the env
+	 * files that they replace.
+	 * @param keepsProfiles whether the command line has named the profiles
 	 */
-	LocalProject read(Map<String, String> variables, Map<String, String> ofHost) {
+	LocalProject with(StoredValues values, boolean keepsProfiles) {
+		boolean hasProfiles = !keepsProfiles && values.variables().containsKey(SecretPlaceholder.PROFILES);
+		List<String> rest = new ArrayList<>(this.flags);
+		rest.removeIf((flag) -> hasProfiles && flag.startsWith("--profile="));
+		if (rest.removeAll(values.replaced().stream().map((file) -> "--env-file=" + file).toList())) {
+			// that file can have named the project
+			rest.add("--project-name=" + values.project().name());
+		}
+		Map<String, String> variables = new HashMap<>(values.variables());
+		if (!values.replaced().isEmpty()) {
+			variables.put("COMPOSE_DISABLE_ENV_FILE", "true");
+		}
+		return new LocalProject(this.compose.with(variables), rest, this.directory, this.composeFiles,
+				this.envFiles.stream().filter((file) -> !values.replaced().contains(file)).toList(),
+				hasProfiles ? List.of() : this.profiles, this.isSearched, this.ofHost, this.model, values);
+	}
+
+	/** Gives compose further variables, and a further compose file that no node gets. */
+	LocalProject with(Map<String, String> variables, @Nullable Path file) {
+		return new LocalProject(this.compose.with(variables),
+				Stream.concat(this.flags.stream(), Stream.ofNullable(file).map((one) -> "--file=" + one)).toList(),
+				this.directory, this.composeFiles, this.envFiles, this.profiles, this.isSearched, this.ofHost,
+				this.model, this.stored);
+	}
+
+	/**
+	 * Lets compose read the model, with the variables of the host's {@code .env} that
+	 * nothing else sets.
+	 */
+	LocalProject read(Map<String, String> ofHost) {
 		Map<String, String> unset = new HashMap<>(ofHost);
 		// the host must not choose the code that runs on this machine
 		unset.keySet()
-			.removeIf((name) -> variables.containsKey(name) || this.compose.environment().env().containsKey(name)
+			.removeIf((name) -> this.compose.environment().env().containsKey(name)
 					|| SecretPlaceholder.controlsCompose(name) || name.matches("(DYLD|GIT|BASH)_.*"));
-		LocalCompose reader = this.compose.with(variables).with(unset);
+		LocalCompose reader = this.compose.with(unset);
 		return new LocalProject(reader, this.flags, this.directory, this.composeFiles, this.envFiles, this.profiles,
-				this.isSearched, unset.keySet(), reader.config(this.flags));
+				this.isSearched, unset.keySet(), reader.config(this.flags), this.stored);
 	}
 
 	/**
@@ -67,7 +103,7 @@ public record LocalProject(LocalCompose compose, List<String> flags, Path direct
 
 	LocalProject withModel(JsonNode model) {
 		return new LocalProject(this.compose, this.flags, this.directory, this.composeFiles, this.envFiles,
-				this.profiles, this.isSearched, this.ofHost, model);
+				this.profiles, this.isSearched, this.ofHost, model, this.stored);
 	}
 
 	/** Returns the path from the project directory, as a node writes it. */

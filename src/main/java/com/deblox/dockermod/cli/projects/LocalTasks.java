@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.cli.CommandException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The services of a local project whose profiles are off. A deploy brings their images
@@ -52,6 +54,17 @@ record LocalTasks(LocalProject project, InactiveServices services) {
 		return all().filter((service) -> service.has("build") && taken.add(imageOf(service)))
 			.map(ComposeService::name)
 			.toList();
+	}
+
+	/**
+	 * Returns the model of the project with one of them, which can depend on the others.
+	 */
+	JsonNode withAll(String task) {
+		ObjectNode model = this.project.model().deepCopy().asObject();
+		Optional.ofNullable(this.services.models().get(task))
+			.ifPresent((own) -> own
+				.forEachEntry((section, entries) -> model.withObjectProperty(section).setAll(entries.asObject())));
+		return model;
 	}
 
 	Stream<String> pulledImages() {

@@ -3,8 +3,6 @@ package com.deblox.dockermod.cli.projects;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +14,7 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs {@code docker compose build} in the cluster.
@@ -31,12 +30,12 @@ public record ProjectBuild(Invocation command, @Nullable String host, String add
 	 * Builds some services. The failure of one whose profile is off is only a warning.
 	 * @return those that are built
 	 */
-	List<String> runAll(LocalProject project, List<String> services) {
+	List<String> runAll(LocalProject project, LocalTasks tasks, List<String> services) {
 		List<String> built = new ArrayList<>(services);
 		// these come first, because compose may also build what they depend on
 		for (String task : services.stream().filter((name) -> !project.model().path("services").has(name)).toList()) {
 			try {
-				run(project, task);
+				run(project, tasks.withAll(task), task);
 			}
 			catch (CommandException ex) {
 				built.remove(task);
@@ -47,23 +46,29 @@ public record ProjectBuild(Invocation command, @Nullable String host, String add
 		}
 		if (!project.servicesWithBuild().isEmpty()) {
 			// compose skips a scheduled service with a profile, unless it is named
-			run(project, project.hasSchedules() ? project.servicesWithBuild().toArray(String[]::new) : new String[0]);
+			run(project, project.model(),
+					project.hasSchedules() ? project.servicesWithBuild().toArray(String[]::new) : new String[0]);
 		}
 		return built;
 	}
 
 	public void run(LocalProject project, String... services) {
+		run(project, project.model(), services);
+	}
+
+	/** {@code model} has the services that compose may build. */
+	private void run(LocalProject local, JsonNode model, String... services) {
+		StoredBuildSecrets secrets = new StoredBuildSecrets(this.command.node(), local);
+		LocalProject project = secrets.addTo(model);
 		try {
 			List<String> flags = new ArrayList<>(project.flags());
 			if (!this.additions.isEmpty()) {
-				Path file = Files.createTempFile("dockermod-build", ".json");
-				file.toFile().deleteOnExit();
-				flags.add("--file=" + Files.writeString(file, this.additions));
+				flags.add("--file=" + LocalCompose.temporary(".json", this.additions));
 			}
 			ProcessBuilder build = project.compose().command(flags, "build").redirectErrorStream(true);
 			build.command().addAll(List.of(services));
 			DockerConnection.use(this.command, build, this.host, () -> {
-				follow(build.start());
+				follow(build.start(), secrets);
 				return true;
 			});
 		}
@@ -73,7 +78,7 @@ public record ProjectBuild(Invocation command, @Nullable String host, String add
 		}
 	}
 
-	private void follow(Process build) throws IOException {
+	private void follow(Process build, StoredBuildSecrets secrets) throws IOException {
 		// a signal skips the finally block
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(build)));
 		// the kill also ends the read below
@@ -83,7 +88,7 @@ public record ProjectBuild(Invocation command, @Nullable String host, String add
 			build.getOutputStream().close();
 			ComposeSteps steps = new ComposeSteps(this.command.out()::printNow);
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-				steps.accept(line);
+				steps.accept(secrets.conceal(line));
 			}
 			if (build.onExit().join().exitValue() != 0) {
 				throw new CommandException(ExitStatus.FAILED, (System.nanoTime() - start >= BUILD_TIME.toNanos())

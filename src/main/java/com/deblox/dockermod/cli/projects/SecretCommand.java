@@ -1,25 +1,15 @@
 package com.deblox.dockermod.cli.projects;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.DryRun;
 import com.deblox.dockermod.cli.connection.Invocation;
-import com.deblox.dockermod.cli.connection.NodeClient;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
@@ -31,32 +21,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * {@code dockermod secret}: sets, lists and removes the secrets of compose projects.
+ * {@code dockermod secret}: sets, lists and removes the secrets and the variables of
+ * compose projects.
  */
 @Command(name = "secret", synopsisSubcommandLabel = "COMMAND",
-		description = "Keeps passwords and keys in the cluster. A deploy uses a secret as the variable of its name, and as the file of an external secret.")
+		description = "Keeps passwords, keys and variables in the cluster. A deploy uses a secret as the variable of its name, and as the file of an external secret.")
 public final class SecretCommand implements Runnable {
 
-	private static final DockerPath SECRETS = DockerPath.of("cluster", "secrets");
-
-	/** One byte more than a node accepts, which then names its limit. */
-	private static final int MOST_BYTES = 500 * 1024 + 1;
+	static final DockerPath SECRETS = DockerPath.of("cluster", "secrets");
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
 	private Invocation parent;
-
-	/** Returns the variables with which compose reads a project. */
-	static Map<String, String> placeholders(NodeClient node, LocalProject project) {
-		DockerPath path = SECRETS.with("usage", false);
-		// the name of the project costs a run of compose
-		return node.get(path).path("secrets").isEmpty() ? Map.of() : SecretPlaceholder
-			.variables(node.get(path.with("project", project.name())).findValuesAsString("name"));
-	}
 
 	@Override
 	public void run() {
@@ -64,81 +43,30 @@ public final class SecretCommand implements Runnable {
 	}
 
 	@Command(
-			description = "Gives a secret a value of up to 500 kB, from standard input, a prompt or a file. The next deploy replaces the services that use it.")
-	int set(@Parameters(arity = "0..*", paramLabel = "NAME",
-			description = "The secret. With --env-file, the variables to take (default: all)") @Nullable List<String> words,
-			@Mixin Scope scope,
-			@Option(names = "--file", paramLabel = "FILE",
-					description = "Take the value from this file") @Nullable Path file,
-			@Option(names = "--env-file", paramLabel = "FILE",
-					description = "Make a secret of each variable in this file that has a value") @Nullable Path envFile,
+			description = "Gives a secret a value of up to 500 kB, from standard input, a prompt or a file, or sets variables, or imports an env file. The next deploy replaces the services that use them.")
+	int set(@Mixin SecretInput input, @Mixin Scope scope,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		List<String> names = Objects.requireNonNullElse(words, List.of());
-		if (((envFile == null) ? names.size() != 1 : file != null)
-				|| names.stream().anyMatch((name) -> !name.matches("[\\w.-]+"))) {
-			throw new CommandException(ExitStatus.USAGE,
-					"Name one secret, with letters, digits, '_', '.' and '-', and give its value on standard input or with --file, or use --env-file. "
-							+ "Other users of this machine could see a value on the command line");
-		}
+		input.check();
 		scope.resolve(this.parent);
 		// the user must see the cluster before typing a password for it
 		this.parent.node();
-		((envFile != null) ? readEnvFile(envFile, names) : Map.of(names.getFirst(), read(names.getFirst(), file)))
-			.forEach((name, value) -> {
-				JsonNode set = dryRun ? MissingNode.getInstance()
-						: ask("PUT", scope.path(name), JsonNodeFactory.instance.objectNode().put("data", value))
-							.at("/secrets/0");
-				List<String> outdated = CliJson.texts(set, "outdated");
-				this.parent.out()
-					.printNow(scope.describe(name)
-							+ (dryRun ? " would be set."
-									: " is set, for the deploys of "
-											+ CliJson.text(set, "owner").replaceFirst("^$", "administrators") + ".")
-							+ (outdated.isEmpty() ? "" : " Until the next deploy, the old value stays in "
-									+ String.join(", ", outdated) + "."));
-			});
+		ObjectNode request = input.read(this.parent, scope.isForAll);
+		if (dryRun) {
+			request.path("values")
+				.forEachEntry((name, value) -> this.parent.out()
+					.printNow(scope.describe(value.path("plain").asBoolean(false) ? "variable" : "secret", name)
+							+ " would be set."));
+			return ExitStatus.SUCCESS;
+		}
+		String only = input.onlySecret();
+		JsonNode answer = (only != null) ? ask("PUT", scope.path(only), request.path("values").path(only))
+				: ask("PUT", scope.addTo(SECRETS), request);
+		new SecretReport(this.parent, scope.project, answer).print(request.path("envFile").asString(""));
 		return ExitStatus.SUCCESS;
 	}
 
-	private byte[] read(String name, @Nullable Path file) {
-		byte[] typed = (file != null) ? null : SecretPrompt.read(name, this.parent.environment());
-		if (typed != null) {
-			return typed;
-		}
-		try (InputStream in = (file != null) ? Files.newInputStream(file) : this.parent.environment().in()) {
-			byte[] value = in.readNBytes(MOST_BYTES);
-			return SecretPrompt.isTerminal(file, this.parent.environment()) ? SecretPrompt.checkWhole(value) : value;
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					LocalTree.unreadable(Objects.requireNonNullElse(file, Path.of("/dev/stdin")), ex), ex);
-		}
-	}
-
-	private Map<String, byte[]> readEnvFile(Path file, List<String> names) {
-		Map<String, byte[]> values = new TreeMap<>();
-		Map<String, String> all = LocalCompose.here(this.parent.environment()).readEnvFile(file);
-		all.forEach((name, value) -> {
-			if (!value.isEmpty() && (names.isEmpty() ? !SecretPlaceholder.variables(List.of(name)).isEmpty()
-					: names.contains(name))) {
-				values.put(name, value.getBytes(StandardCharsets.UTF_8));
-			}
-			else if (names.isEmpty()) {
-				this.parent.out()
-					.printNow(name + " is left out, because it "
-							+ (value.isEmpty() ? "is empty." : "controls compose or is no name of a variable."));
-			}
-		});
-		if (values.isEmpty() || !values.keySet().containsAll(names)) {
-			throw new CommandException(ExitStatus.FAILED, file + " has no value for "
-					+ names.stream().filter((name) -> !values.containsKey(name)).findFirst().orElse("any variable")
-					+ ": check the file");
-		}
-		return values;
-	}
-
 	@Command(aliases = "ls",
-			description = "Lists the secrets with the containers and the tasks that use them, and never a value.")
+			description = "Lists the secrets with the containers and the tasks that use them, and never their values. Variables show theirs.")
 	int list(
 			@Option(names = { "-p", "--project-name", "--project" }, paramLabel = "PROJECT",
 					description = "List only the secrets that this project can use") @Nullable String project,
@@ -146,7 +74,7 @@ public final class SecretCommand implements Runnable {
 					description = "List only those of this user or @group; - for the administrators") @Nullable String owner,
 			@Mixin ListOptions output) {
 		Listing listing = output.listing(false, "Name",
-				List.of("Name", "Project", "Owner", "Changed", "By", "UsedBy", "OldValueIn"));
+				List.of("Name", "Project", "Owner", "Changed", "By", "UsedBy", "OldValueIn", "EnvFile", "Value"));
 		JsonNode answer = find(project, owner);
 		for (JsonNode secret : answer.path("secrets")) {
 			listing.row(CliJson.text(secret, "name"), CliJson.text(secret, "project").replaceFirst("^$", "(all)"),
@@ -156,7 +84,9 @@ public final class SecretCommand implements Runnable {
 					Stream.of("usedBy", "neededBy")
 						.flatMap((users) -> CliJson.texts(secret, users).stream())
 						.collect(Collectors.joining(", ")),
-					String.join(", ", CliJson.texts(secret, "outdated")));
+					String.join(", ", CliJson.texts(secret, "outdated")),
+					String.join(", ", CliJson.texts(secret, "envFiles")),
+					secret.has("value") ? CliJson.text(secret, "value") : "(secret)");
 		}
 		listing.print(this.parent.out());
 		CliJson.texts(answer, "unasked")
@@ -173,13 +103,14 @@ public final class SecretCommand implements Runnable {
 		return (other != null) ? find(project, other) : answer;
 	}
 
-	@Command(aliases = "rm", description = "Removes secrets that no container uses.")
+	@Command(aliases = "rm", description = "Removes variables, lines of env files, and secrets that no container uses.")
 	int remove(@Parameters(arity = "1..*", paramLabel = "NAME", description = "The secrets") List<String> names,
 			@Mixin Scope scope, @Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		scope.resolve(this.parent);
 		for (String name : names) {
 			ask("DELETE", scope.path(name).with("preview", dryRun), null);
-			this.parent.out().printNow(scope.describe(name) + (dryRun ? " would be removed." : " is removed."));
+			this.parent.out()
+				.printNow(scope.describe("secret", name) + (dryRun ? " would be removed." : " is removed."));
 		}
 		return ExitStatus.SUCCESS;
 	}
@@ -230,8 +161,9 @@ public final class SecretCommand implements Runnable {
 			return path.with("project", this.project).with("owner", this.owner);
 		}
 
-		String describe(String name) {
-			return "The secret " + name + " of " + (this.isForAll ? "all projects" : "the project " + this.project);
+		String describe(String kind, String name) {
+			return "The " + kind + " " + name + " of "
+					+ (this.isForAll ? "all projects" : "the project " + this.project);
 		}
 
 	}

@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.ComposeVolume;
 import com.deblox.dockermod.base.formats.InactiveServices;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
@@ -63,7 +64,7 @@ public final class ComposeModel {
 	private final ModelSecrets secrets;
 
 	public ComposeModel(String project, String folder, ObjectNode json) {
-		this(project, folder, json, new ModelSecrets(project, Map.of()));
+		this(project, folder, json, new ModelSecrets(new ProjectName("", project), Map.of()));
 	}
 
 	ComposeModel(String project, String folder, ObjectNode json, ModelSecrets secrets) {

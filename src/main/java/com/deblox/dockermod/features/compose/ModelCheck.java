@@ -23,7 +23,8 @@ record ModelCheck(List<ComposeService> services) {
 	List<String> run(boolean isBuilt) {
 		if (services().isEmpty()) {
 			throw BadRequests
-				.badRequest("The project has no service: add one, or choose a profile with COMPOSE_PROFILES in .env");
+				.badRequest("The project has no service: add one, or choose a profile with COMPOSE_PROFILES in .env, "
+						+ "or with 'dockermod secret set -p PROJECT --plain COMPOSE_PROFILES=NAME'");
 		}
 		if (services().stream().mapToLong(ComposeService::replicas).sum() > MOST_CONTAINERS) {
 			throw BadRequests.badRequest("The project has more than " + MOST_CONTAINERS

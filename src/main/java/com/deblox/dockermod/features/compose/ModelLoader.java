@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,6 +24,7 @@ import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
+import com.deblox.dockermod.base.formats.StoredEnvFile;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -49,6 +52,10 @@ public final class ModelLoader {
 	/** Only compose knows which variables have neither a value nor a default. */
 	private static final Pattern UNSET = Pattern.compile("The \"(\\w+)\" variable is not set.*");
 
+	private static final Pattern MISSING_ENV_FILE = Pattern.compile("env file \\./(\\S+) not found");
+
+	private static final Pattern RAW = Pattern.compile("\\bformat\\W+raw\\b");
+
 	private static final Pattern VARIABLE = Pattern.compile("\\w+");
 
 	private static final Pattern UPWARDS = Pattern.compile("(\\.\\./)+[^\\s:,\"'\\]}]*");
@@ -63,7 +70,7 @@ public final class ModelLoader {
 
 	private final FileHosts hosts;
 
-	/** The secrets that the project can use, by their names. */
+	/** The secrets and the variables that the project can use, by their names. */
 	private final Map<String, Secret> secrets;
 
 	private final Caller caller;
@@ -126,7 +133,7 @@ public final class ModelLoader {
 		model.secrets()
 			.variables()
 			.stream()
-			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout))
+			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout) && !replacesSample(name))
 			.forEach((name) -> this.findings.report(FindingKind.SHADOWED_SECRET, "The cluster's secret " + name
 					+ " counts, and not the value in your env file: delete that line. The history keeps that file, so give the secret another value."));
 		if (!model.services().keySet().containsAll(existing)) {
@@ -134,6 +141,17 @@ public final class ModelLoader {
 		}
 		addInactive(this.inactive, model, mounted);
 		return model;
+	}
+
+	/**
+	 * Whether an import has taken the place of a line that does not have the real value.
+	 */
+	private boolean replacesSample(String name) {
+		Secret secret = this.secrets.get(name);
+		return secret != null && secret.envFiles().stream().anyMatch(this.files::containsKey)
+				&& secret.envFiles()
+					.stream()
+					.noneMatch((file) -> this.files.getOrDefault(file, "").contains(String.valueOf(secret.text())));
 	}
 
 	private boolean mentions(String word) {
@@ -144,7 +162,7 @@ public final class ModelLoader {
 
 	private ComposeModel modelOf(ObjectNode json) {
 		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), json,
-				new ModelSecrets(this.project.name(), this.secrets));
+				new ModelSecrets(this.project.projectName(), this.secrets));
 		model.setClient(this.options);
 		return model;
 	}
@@ -206,9 +224,39 @@ public final class ModelLoader {
 		this.workspace.redirect(this.options.outside().keySet());
 		this.workspace.write(this.layout.folder(), this.options.outside());
 		this.workspace.write(this.layout.folder(), files);
+		writeStoredEnvFiles();
 		ObjectNode active = json(config("", "--format=json"));
 		this.inactive = mentions("profiles") ? readInactive(active) : InactiveServices.NONE;
 		return active;
+	}
+
+	/**
+	 * The lines of the cluster follow those that the project has itself, and so count.
+	 */
+	private void writeStoredEnvFiles() throws IOException {
+		Map<String, StringBuilder> texts = new TreeMap<>();
+		// the format raw knows no quotes, and takes the variable for a bare name. Compose
+		// 2.26 would prefer an earlier env file to that
+		boolean mayBeRaw = this.files.values().stream().anyMatch(RAW.asPredicate());
+		storedVariables().forEach(
+				(name, value) -> Objects.requireNonNull(this.secrets.get(name))
+					.envFiles()
+					.forEach(
+							(file) -> texts
+								.computeIfAbsent(file,
+										(same) -> new StringBuilder(this.files.getOrDefault(file,
+												this.options.outside().getOrDefault(file, "")) + "\n"))
+								.append(mayBeRaw ? name + "\n" : StoredEnvFile.textOf(Map.of(name, value)))));
+		for (Map.Entry<String, StringBuilder> file : texts.entrySet()) {
+			this.workspace.write(this.layout.folder(), Map.of(file.getKey(), file.getValue().toString()));
+		}
+	}
+
+	private Map<String, String> storedVariables() {
+		Map<String, String> variables = new TreeMap<>(SecretPlaceholder.variables(this.secrets.keySet()));
+		this.secrets.forEach(
+				(name, secret) -> Optional.ofNullable(secret.shown()).ifPresent((value) -> variables.put(name, value)));
+		return variables;
 	}
 
 	/**
@@ -233,10 +281,14 @@ public final class ModelLoader {
 		return this.findings;
 	}
 
-	private static String describeUnset(String name) {
-		return "The variable " + name
-				+ " is not set, so it is empty: set it in .env, or with 'dockermod secret set'. Write ${" + name
+	private String describeUnset(String name) {
+		return "The variable " + name + " is not set, so it is empty: "
+				+ SecretPlaceholder.howToSet(name, projectArguments()) + ", or set it in .env. Write ${" + name
 				+ ":-} if it may be empty, and $$ for a dollar sign.";
+	}
+
+	private String projectArguments() {
+		return this.project.projectName().asArguments();
 	}
 
 	/** Returns the hash by which compose notices a change, for each service. */
@@ -262,8 +314,11 @@ public final class ModelLoader {
 					: Map.of();
 			variables.stream()
 				.filter(VARIABLE.asMatchPredicate())
-				.forEach((name) -> asked.put(name,
-						"${" + name + (missing.containsKey(name) ? "-" + missing.get(name) : "?set it in .env") + "}"));
+				.forEach(
+						(name) -> asked.put(name,
+								"${" + name + (missing.containsKey(name) ? "-" + missing.get(name)
+										: "?store it with dockermod secret set -p " + projectArguments() + " " + name)
+										+ "}"));
 			json(config(file.toString(), "--format=json")).at("/services/secrets/environment")
 				.forEachEntry((name, value) -> values.put(name, ComposeText.of(value)));
 		}
@@ -278,7 +333,7 @@ public final class ModelLoader {
 				: this.options.composeFiles();
 		(input.isEmpty() ? composeFiles : List.of("-")).forEach((file) -> arguments.add("--file=" + file));
 		envFiles().forEach((file) -> arguments.add("--env-file=" + file));
-		this.options.profiles().forEach((profile) -> arguments.add("--profile=" + profile));
+		profiles().forEach((profile) -> arguments.add("--profile=" + profile));
 		// a profile belongs to compose itself, and the other words to the command
 		Stream.of(words).filter((word) -> word.startsWith(AllProfiles.PROFILE)).forEach(arguments::add);
 		arguments.add("config");
@@ -289,6 +344,15 @@ public final class ModelLoader {
 				input));
 	}
 
+	/** As in compose, the profiles of the command line take priority. */
+	private Stream<String> profiles() {
+		Secret stored = this.secrets.get(SecretPlaceholder.PROFILES);
+		return (stored == null || !this.options.profiles().isEmpty()) ? this.options.profiles().stream()
+				: Stream.of(String.valueOf(stored.text()).split(",", -1))
+					.map(String::strip)
+					.filter((name) -> !name.isEmpty());
+	}
+
 	/**
 	 * Returns the env files for compose. The variables of the shell come first, so that
 	 * the other files can use them, and again last, so that these cannot override them.
@@ -297,14 +361,14 @@ public final class ModelLoader {
 		List<String> names = new ArrayList<>(
 				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());
 		Map<String, String> variables = new TreeMap<>(this.options.variables());
-		variables.putAll(SecretPlaceholder.variables(this.secrets.keySet()));
 		if (this.toleratesMissingSecrets) {
 			variables.putAll(SecretPlaceholder.variables(new EnvReferences(this.files).missingVariables(this.layout)));
 		}
+		variables.putAll(storedVariables());
 		if (!variables.isEmpty()) {
 			String shell = Files
 				.writeString(this.workspace.root().resolve("shell.env"),
-						this.workspace.redirected(DeployOptions.toEnvFile(variables)))
+						this.workspace.redirected(StoredEnvFile.textOf(variables)))
 				.toString();
 			if (names.isEmpty() && this.files.containsKey(".env")) {
 				names.add(".env");
@@ -333,7 +397,8 @@ public final class ModelLoader {
 			.forEach((line) -> (LOG_LINE.matcher(line).matches() ? this.notes : errors).add(plain(line)));
 		if (!output.succeeded()) {
 			String error = String.join("\n", errors);
-			List<String> lines = new ArrayList<>(List.of(SecretPlaceholder.explain(withRemedy(error))));
+			List<String> lines = new ArrayList<>(
+					List.of(SecretPlaceholder.explain(withRemedy(error), projectArguments())));
 			lines.addAll(new TextMistakes(this.files, this.layout).causesOf(error));
 			throw BadRequests.badRequest(String.join("\n", lines));
 		}
@@ -370,7 +435,12 @@ public final class ModelLoader {
 		return this.relative.contains(path) && !UnixPaths.isIn(path, List.of(this.layout.folder()));
 	}
 
-	private static String withRemedy(String error) {
+	private String withRemedy(String error) {
+		Matcher envFile = MISSING_ENV_FILE.matcher(error);
+		if (envFile.find()) {
+			return error + ". Add the file to the project, under a relative path. "
+					+ SecretPlaceholder.howToImport(envFile.group(1), projectArguments());
+		}
 		if (error.contains("no configuration file provided")) {
 			return "The project has no compose file: give it the name compose.yaml";
 		}

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +32,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ModelSecrets {
 
-	/**
-	 * The settings of a service that only those may see who may inspect its containers.
-	 */
-	private static final Set<String> PRIVATE = Set.of("environment", "command", "entrypoint", "healthcheck", "logging",
-			"pre_start", "post_start", "pre_stop");
-
 	/** The variable that makes the hash of a service unguessable. */
 	public static final String SALT = "DOCKERMOD_SALT";
 
 	private static final int MOST_CHARACTERS = 1_000_000;
 
-	private final String project;
+	private final ProjectName project;
 
 	private final Map<String, Secret> usable;
 
@@ -58,7 +53,7 @@ public final class ModelSecrets {
 	/** A sentence for each place where a value would show. */
 	private final Set<String> visible = new TreeSet<>();
 
-	ModelSecrets(String project, Map<String, Secret> usable) {
+	ModelSecrets(ProjectName project, Map<String, Secret> usable) {
 		this.project = project;
 		this.usable = usable;
 	}
@@ -96,7 +91,7 @@ public final class ModelSecrets {
 				.forEach((entry) -> checkPublic("An entry under " + section, entry.toString())));
 		model.services().forEach((name, service) -> {
 			service.forEachEntry((key, value) -> {
-				if (PRIVATE.contains(key)) {
+				if (SecretPlaceholder.PRIVATE.contains(key)) {
 					useVariables(name, value.toString());
 				}
 				else if (!key.startsWith("x-")) {
@@ -106,14 +101,14 @@ public final class ModelSecrets {
 			List.of("configs", "secrets")
 				.forEach((section) -> service.path(section)
 					.forEach((use) -> useVariables(name, model.contentOf(section, use))));
-			service.at("/build/secrets")
-				.forEach((use) -> checkPublic("The build of the service " + name, model.contentOf("secrets", use)));
+
 		});
 		Stream.of("configs", "secrets")
 			.forEach((section) -> model.all(section)
 				.forEach((entry) -> checkPublic("A path under " + section, entry.path("file").asString(""))));
 		if (!this.visible.isEmpty()) {
-			throw BadRequests.badRequest(SecretPlaceholder.explain(String.join("\n", this.visible)));
+			throw BadRequests
+				.badRequest(SecretPlaceholder.explain(String.join("\n", this.visible), this.project.asArguments()));
 		}
 	}
 
@@ -126,7 +121,8 @@ public final class ModelSecrets {
 			.toList();
 		if (!names.isEmpty()) {
 			throw BadRequests.badRequest("The cluster has no secret " + String.join(", ", names) + " for the project "
-					+ this.project + ": run 'dockermod secret set -p " + this.project + " " + names.getFirst() + "'");
+					+ this.project.name() + ": run 'dockermod secret set -p " + this.project.asArguments() + " "
+					+ names.getFirst() + "'");
 		}
 	}
 

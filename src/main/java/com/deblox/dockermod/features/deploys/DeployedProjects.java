@@ -173,9 +173,10 @@ final class DeployedProjects implements StoredProjects {
 		if (last == null) {
 			return List.of();
 		}
-		// a variable means a secret as soon as there is one of its name
+		// a variable means a secret as soon as there is one of its name, and a value can
+		// name a volume
 		List<Object> input = List.of(last.number(), last.began(),
-				this.secrets.of(project.owner(), project.name()).keySet().stream().toList());
+				List.copyOf(this.secrets.of(project.owner(), project.name()).values()));
 		Known before = this.known.get(project);
 		if (before != null && before.input().equals(input)) {
 			return before.needs();

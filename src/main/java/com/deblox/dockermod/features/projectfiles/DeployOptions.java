@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -200,19 +199,6 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 
 	public String toJson() {
 		return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
-	}
-
-	/**
-	 * Writes variables as an env file.
-	 */
-	public static String toEnvFile(Map<String, String> variables) {
-		return variables.entrySet()
-			.stream()
-			.filter((variable) -> variable.getKey().matches("\\w+"))
-			.map((variable) -> variable.getKey() + "=\""
-					+ variable.getValue().replaceAll("[\\\\\"$]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r")
-					+ "\"\n")
-			.collect(Collectors.joining());
 	}
 
 	/**

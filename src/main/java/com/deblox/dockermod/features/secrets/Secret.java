@@ -3,15 +3,18 @@ package com.deblox.dockermod.features.secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.deblox.dockermod.cluster.replication.DiskNeed;
 import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of a secret. Nodes exchange and store its JSON, so other versions read
- * these names.
+ * One version of a secret or a variable. Nodes exchange and store its JSON, so other
+ * versions read these names.
  *
  * @param id a random id, which may be shown
  * @param created the time of this version, in milliseconds since 1970. The newest one
@@ -20,9 +23,22 @@ import org.jspecify.annotations.Nullable;
  * @param data the value in Base64, or an empty string once no container needs it
  * @param salt a random text that is as secret as the value
  * @param removed whether somebody has removed the secret, or given it a newer version
+ * @param plain whether it is a variable, whose value is not hidden
+ * @param envFiles the env files that it is a line of, by their paths from the project's
+ * folder
  */
 public record Secret(String id, SecretName name, long created, long changed, String by, Map<String, String> labels,
-		String data, String salt, boolean removed) implements DurableMap.Value {
+		String data, String salt, boolean removed, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean plain,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> envFiles) implements DurableMap.Value {
+
+	public Secret {
+		envFiles = List.copyOf(Objects.requireNonNullElse(envFiles, List.of()));
+	}
+
+	/** Returns the value of a variable, or {@code null} for a secret. */
+	public @Nullable String shown() {
+		return Boolean.TRUE.equals(this.plain) ? text() : null;
+	}
 
 	@Override
 	public String key() {
@@ -50,7 +66,7 @@ public record Secret(String id, SecretName name, long created, long changed, Str
 
 	Secret retired(boolean keepsValue) {
 		return new Secret(this.id, this.name, this.created, this.changed, this.by, Map.of(),
-				keepsValue ? this.data : "", "", true);
+				keepsValue ? this.data : "", "", true, this.plain, List.of());
 	}
 
 	@Override

@@ -1,15 +1,13 @@
 package com.deblox.dockermod.features.secrets;
 
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,13 +21,14 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.replication.DurableMap;
-import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the secrets on all nodes, encrypted, and limits their size. Thread-safe.
+ * Stores the secrets and the variables on all nodes, encrypted, and limits their size.
+ * Thread-safe.
  */
 public final class SecretStore {
 
@@ -43,9 +42,6 @@ public final class SecretStore {
 
 	/** A node that returns within this time does not bring a removed secret back. */
 	private static final Duration DELETION_KEPT = Duration.ofDays(90);
-
-	/** A shorter value would hide ordinary words and numbers. */
-	private static final int SHORTEST_CONCEALED = 6;
 
 	private final DurableMap<Secret> map;
 
@@ -124,41 +120,51 @@ public final class SecretStore {
 		return concealer((secret) -> secret.name().owner().equals(owner));
 	}
 
+	/** A value that has become a variable is no longer hidden. */
 	private UnaryOperator<String> concealer(Predicate<Secret> isUsed) {
 		return (text) -> text.isEmpty() ? text
 				: versions().filter(isUsed)
-					.flatMap((secret) -> Stream.ofNullable(secret.text()))
-					.flatMap(String::lines)
-					.map(String::strip)
-					.filter((line) -> line.length() >= SHORTEST_CONCEALED && text.contains(line))
+					.filter((secret) -> secret.shown() == null)
+					.flatMap((secret) -> Stream.ofNullable(secret.text())
+						.flatMap(SecretPlaceholder::linesToHide)
+						.filter((line) -> text.contains(line) && !isShown(secret)))
 					.sorted(Comparator.comparingInt(String::length).reversed())
 					.reduce(text, (rest, line) -> rest.replace(line, "***"));
 	}
 
+	private boolean isShown(Secret secret) {
+		return versions()
+			.anyMatch((other) -> other.name().equals(secret.name()) && Objects.equals(other.shown(), secret.text()));
+	}
+
 	/** Gives a secret a value. The value that it has already is no new version. */
-	synchronized Secret set(SecretName name, byte[] value, Map<String, String> labels, Caller caller) {
-		if (value.length == 0 || value.length > LARGEST) {
-			throw BadRequests.badRequest("The value of " + name
-					+ ((value.length == 0) ? " is empty: give it one" : " has more than 500 kB: put it into a volume"));
+	Secret set(SecretName name, byte[] value, Map<String, String> labels, Caller caller) {
+		return set(List.of(new NewValue(name, ByteBuffer.wrap(value), labels, false, "")), caller).getFirst();
+	}
+
+	/** Sets some values of one owner in one write, or refuses all of them. */
+	synchronized List<Secret> set(List<NewValue> values, Caller caller) {
+		Map<SecretName, Secret> before = current();
+		List<Secret> all = values.stream()
+			.map((value) -> value.after(before.get(value.name()), this.clock.millis(), caller))
+			.toList();
+		List<Secret> changed = all.stream().filter((secret) -> !secret.equals(before.get(secret.name()))).toList();
+		if (changed.isEmpty()) {
+			all.forEach(this.map::requireOnDisk);
+			return all;
 		}
-		Secret before = current().get(name);
-		if (before != null && Arrays.equals(before.bytes(), value)) {
-			this.map.requireOnDisk(before);
-			return before;
-		}
-		// each version has a key of its own, and the last one created counts
-		long created = Math.max(this.clock.millis(), (before != null) ? before.created() + 1 : 0);
-		Secret secret = new Secret(random(), name, created, created, caller.name(),
-				(before != null) ? before.labels() : labels, Base64.getEncoder().encodeToString(value), random(),
-				false);
-		checkRoom(secret);
-		this.map.write(Stream.concat(Stream.of(secret), retired(name)).toList());
-		return Objects.requireNonNull(this.map.copy().get(secret.id()));
+		checkRoom(changed);
+		this.map.write(changed.stream()
+			.flatMap((secret) -> Stream.concat(Stream.of(secret),
+					retired(secret.name()).filter((old) -> !old.id().equals(secret.id()))))
+			.toList());
+		return all.stream().map((secret) -> Objects.requireNonNull(this.map.copy().get(secret.id()))).toList();
 	}
 
 	/** Gives another project of the same owner the value of a secret. */
 	public void copy(Secret secret, String project, Caller caller) {
-		set(new SecretName(secret.name().owner(), project, secret.name().name()), secret.bytes(), Map.of(), caller);
+		set(List.of(new NewValue(new SecretName(secret.name().owner(), project, secret.name().name()),
+				ByteBuffer.wrap(secret.bytes()), Map.of(), secret.shown() != null, "")), caller);
 	}
 
 	/** Removes the secrets of a project whose containers are gone. */
@@ -167,13 +173,9 @@ public final class SecretStore {
 			.filter((secret) -> secret.name().owner().equals(owner) && secret.name().project().equals(project)));
 	}
 
-	private static String random() {
-		return UUID.randomUUID().toString().replace("-", "");
-	}
-
-	private void checkRoom(Secret secret) {
-		String owner = secret.name().owner();
-		long size = JsonMapper.shared().writeValueAsString(secret).length();
+	private void checkRoom(List<Secret> secrets) {
+		String owner = secrets.getFirst().name().owner();
+		long size = JsonMapper.shared().writeValueAsString(secrets).length();
 		// users cannot take the half that is reserved for the administrators
 		if (size + size((other) -> true) > MOST_BYTES
 				|| (!owner.isEmpty() && (size + size(owner::equals) > MOST_BYTES_OF_USER

@@ -84,7 +84,7 @@ public final class Secrets implements AutoCloseable {
 		return SecretName.of(ownerOf(owner, project, context), project, name, context.caller());
 	}
 
-	private String ownerOf(@Nullable String typed, String project, RequestContext context) {
+	String ownerOf(@Nullable String typed, String project, RequestContext context) {
 		return (typed != null) ? ProjectName.readOwner(typed) : this.projects.ownerFor(project, context.caller());
 	}
 
@@ -113,16 +113,31 @@ public final class Secrets implements AutoCloseable {
 	}
 
 	Secret set(SecretName name, byte[] value, Map<String, String> labels, Caller caller) {
-		if (SecretPlaceholder.controlsCompose(name.name())) {
-			throw BadRequests.badRequest(
-					"A variable " + name.name() + " would control compose itself: give the secret another name");
-		}
+		checkName(name);
 		return this.store.set(name, value, labels, caller);
 	}
 
-	/** Refuses to remove a secret that a container has or a task needs, or may. */
+	List<Secret> set(List<NewValue> values, Caller caller) {
+		values.forEach((value) -> checkName(value.name()));
+		return this.store.set(values, caller);
+	}
+
+	private static void checkName(SecretName name) {
+		if (SecretPlaceholder.isReserved(name.name())) {
+			throw BadRequests.badRequest(
+					"A variable " + name.name() + " would control compose or the deploy itself: give it another name");
+		}
+	}
+
+	/**
+	 * Refuses to remove a secret that a container has or a task needs, or may. No deploy
+	 * can do without a line of an env file while that is there, and the containers keep
+	 * their versions.
+	 */
 	void checkUnused(SecretName name, Caller caller) {
-		get(name);
+		if (!get(name).envFiles().isEmpty()) {
+			return;
+		}
 		Usage usage = usage();
 		if (usage.containers().keySet().stream().anyMatch((version) -> version.name().equals(name))) {
 			List<String> users = usage.of((version) -> version.name().equals(name), caller);

@@ -17,6 +17,7 @@ import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.deblox.dockermod.server.web.BodyReader;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -28,7 +29,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Sets, lists and removes secrets. Only an administrator's export reveals a value.
+ * Sets, lists and removes secrets and variables. Only an administrator's export and a
+ * build get the value of a secret.
  */
 @ApiController
 class SecretsController {
@@ -47,7 +49,8 @@ class SecretsController {
 			@RequestParam(required = false) @Nullable String owner, @RequestParam(defaultValue = "true") boolean usage,
 			HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
-		return describe(this.secrets.list(project, owner, context), project, usage, context.caller());
+		return describe(this.secrets.list(project, owner, context), project,
+				(project != null) ? this.secrets.ownerOf(owner, project, context) : null, usage, context.caller());
 	}
 
 	@PutMapping("/cluster/secrets/{name}")
@@ -55,15 +58,29 @@ class SecretsController {
 			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) throws IOException {
 		SecretName secret = name(owner, project, name, request);
 		Caller caller = ObservedRequests.context(request).caller();
-		// a strict parser's error could quote the value
-		JsonNode body = DockerFormat
-			.readLeniently(BodyReader.read(request.getInputStream(), 2 * SecretStore.LARGEST, caller));
-		return describe(
-				List.of(this.secrets.set(secret,
-						body.path("value").isString() ? body.path("value").asString().getBytes(StandardCharsets.UTF_8)
-								: decode(body, "data"),
-						Map.of(), caller)),
-				project.isEmpty() ? null : project, true, caller);
+		return describe(List.of(this.secrets.set(secret, valueIn(read(request)), Map.of(), caller)),
+				project.isEmpty() ? null : project, secret.owner(), true, caller);
+	}
+
+	@PutMapping("/cluster/secrets")
+	Listed setAll(@RequestParam(defaultValue = "") String project,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) throws IOException {
+		RequestContext context = ObservedRequests.context(request);
+		this.rights.checkUse(context, "use secrets");
+		List<NewValue> values = NewValue.readAll(read(request), (name) -> name(owner, project, name, request));
+		return describe(this.secrets.set(values, context.caller()), project.isEmpty() ? null : project,
+				values.getFirst().name().owner(), true, context.caller());
+	}
+
+	/** A strict parser's error could quote a value. */
+	private static JsonNode read(HttpServletRequest request) throws IOException {
+		return DockerFormat.readLeniently(BodyReader.read(request.getInputStream(), 2 * SecretStore.LARGEST,
+				ObservedRequests.context(request).caller()));
+	}
+
+	static byte[] valueIn(JsonNode body) {
+		return body.path("value").isString() ? body.path("value").asString().getBytes(StandardCharsets.UTF_8)
+				: decode(body, "data");
 	}
 
 	static byte[] decode(JsonNode body, String field) {
@@ -99,6 +116,16 @@ class SecretsController {
 		return Map.of("data", this.secrets.get(name(owner, project, name, request)).data());
 	}
 
+	/**
+	 * Compose builds on the client, which so needs the value. Whoever may deploy could
+	 * also read it in a container.
+	 */
+	@PostMapping("/cluster/secrets/{name}/build")
+	Map<String, String> build(@PathVariable String name, @RequestParam(defaultValue = "") String project,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) {
+		return Map.of("data", this.secrets.get(name(owner, project, name, request)).data());
+	}
+
 	private SecretName name(@Nullable String owner, String project, String name, HttpServletRequest request) {
 		SecretName secret = this.secrets.name(owner, project, name, ObservedRequests.context(request));
 		ObservedRequests.about(request, (subjects) -> subjects
@@ -106,7 +133,8 @@ class SecretsController {
 		return secret;
 	}
 
-	private Listed describe(List<Secret> all, @Nullable String project, boolean withUsage, Caller caller) {
+	private Listed describe(List<Secret> all, @Nullable String project, @Nullable String owner, boolean withUsage,
+			Caller caller) {
 		Map<SecretName, List<TaskNeeds>> tasks = withUsage
 				? this.secrets.tasksOf(all.stream().map(Secret::name).toList(), project) : Map.of();
 		Secrets.Usage usage = (withUsage && !all.isEmpty()) ? this.secrets.usage()
@@ -120,28 +148,33 @@ class SecretsController {
 						.map((task) -> task.project().name() + "/" + task.service())
 						.distinct()
 						.sorted()
-						.toList()))
-			.toList(), usage.unasked());
+						.toList(),
+					secret.shown(), secret.envFiles()))
+			.toList(), usage.unasked(), owner);
 	}
 
 	/**
 	 * Some secrets.
 	 *
 	 * @param unasked the hosts whose containers are missing
+	 * @param owner that of the project, if the request names one
 	 */
-	record Listed(List<Described> secrets, List<String> unasked) {
+	record Listed(List<Described> secrets, List<String> unasked,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String owner) {
 	}
 
 	/**
-	 * A secret, without its value.
+	 * A secret without its value, or a variable.
 	 *
 	 * @param usedBy the containers that have this value
 	 * @param outdated those that have an older one
 	 * @param neededBy the tasks that get it at their next runs, as
 	 * {@code project/service}
+	 * @param value that of a variable
 	 */
 	record Described(String name, String project, String owner, String changed, String by, List<String> usedBy,
-			List<String> outdated, List<String> neededBy) {
+			List<String> outdated, List<String> neededBy,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String value, List<String> envFiles) {
 	}
 
 }

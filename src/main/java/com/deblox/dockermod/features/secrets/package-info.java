@@ -1,5 +1,6 @@
 /**
- * Keeps the secrets of compose projects in the cluster.
+ * Keeps the secrets of compose projects in the cluster. A variable is a secret that is
+ * not hidden.
  * <p>
  * Each value is a version of its own that never changes, so the two sides of a split
  * cannot overwrite each other's. A container names its versions in a label, by random

@@ -1,7 +1,10 @@
 package com.deblox.dockermod.features.compose;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -9,10 +12,14 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.secrets.Secret;
+import com.deblox.dockermod.features.secrets.SecretName;
 import com.deblox.dockermod.lab.Lab;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -37,6 +44,34 @@ class ModelLoaderTests {
 			assertThat(loader.leadsOutside(UnixPaths.clean(model.at("/services/web/volumes/0/source").asString())))
 				.isEqualTo(isOutside);
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "oldest-compose | web.env", "compose | web.env", "compose | {path: web.env, format: raw}" })
+	void parseGivesTheValuesOfTheClusterPriority(String compose, String entry) throws Exception {
+		String program = "/var/cache/dockermod-lab/" + compose + "/bin/docker-compose";
+		assumeTrue(Files.isExecutable(Path.of(program)) && Lab.hasLandlock());
+		Map<String, Secret> stored = Map.of("KEY", stored("KEY", "password", null, "web.env"), "TEXT",
+				stored("TEXT", "a \"$b\" # c", true, "web.env"), "TAG", stored("TAG", "2", true, "other.env"),
+				"COMPOSE_PROFILES", stored("COMPOSE_PROFILES", "a, web", true, ".env"));
+		try (Workspace workspace = new Workspace()) {
+			JsonNode model = new ModelLoader(new ComposeProgram(new NodeName("a"), program), workspace,
+					new ProjectId("shop", "", "a"), ProjectLayout.of("/srv/shop"), mock(), stored, Caller.NODE)
+				.parse(Map.of(".env", "TAG=1", "first.env", "KEY=sample\nOWN=1", "compose.yaml",
+						"services: {web: {image: 'x:$TAG', profiles: [web], env_file: [first.env, " + entry
+								+ "]}, off: {image: x, profiles: [debug]}}"));
+			assertThat(model.path("services").propertyNames()).containsExactly("web");
+			assertThat(model.at("/services/web/image").asString()).isEqualTo("x:2");
+			assertThat(model.at("/services/web/environment")).isEqualTo(JsonMapper.shared()
+				.valueToTree(Map.of("KEY", "dockermod-secret-KEY-", "OWN", "1", "TEXT", "a \"$$b\" # c")));
+		}
+	}
+
+	private static Secret stored(String name, String value, @Nullable Boolean plain, String envFile) {
+		return new Secret(name, new SecretName("", "shop", name), 0, 0, "", Map.of(),
+				Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)), "", false, plain,
+				List.of(envFile));
 	}
 
 }

@@ -23,9 +23,13 @@ import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -55,6 +59,60 @@ class SecretsTests {
 		assertThat(this.store.of("ann", "shop").values()).containsExactly(own);
 		assertThat(this.store.of("ann", "blog").values()).containsExactly(shared);
 		assertThat(this.store.of("", "shop")).isEmpty();
+	}
+
+	private List<Secret> setAll(String envFile, String values) {
+		return this.store.set(NewValue.readAll(
+				JsonMapper.shared()
+					.readTree("{'envFile': '%s', 'values': {%s}}".formatted(envFile, values).replace('\'', '"')),
+				(name) -> new SecretName("ann", "shop", name)), Caller.TOKEN);
+	}
+
+	@Test
+	void importHidesEachValueThatNobodyHasMadeAVariable() {
+		assertThat(setAll(".env",
+				"'KEY': {'value': 'k'}, 'DOMAIN': {'value': 'a', 'plain': true}, 'SMTP': {'value': ''}, 'COMPOSE_PROFILES': {'value': 'web'}"))
+			.extracting(Secret::shown)
+			.containsExactly(null, "a", "", "web");
+		assertThat(setAll(".env", "'DOMAIN': {'value': 'b'}, 'SMTP': {'value': 'password'}")).extracting(Secret::shown)
+			.containsExactly("b", null);
+		Secret hidden = set(new SecretName("ann", "shop", "DOMAIN"), "b");
+		assertThat(hidden.shown()).isNull();
+		assertThat(hidden.envFiles()).containsExactly(".env");
+	}
+
+	@Test
+	void importOfTheSameValueKeepsItsVersion() {
+		Secret before = set(KEY, "value");
+		setAll(".env", "'KEY': {'value': 'value'}");
+		assertThat(this.store.current().values()).extracting(Secret::id, Secret::salt, Secret::envFiles)
+			.containsExactly(tuple(before.id(), before.salt(), List.of(".env")));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			web.env   | 'KEY': {'value': 'other'}                          | another value in the env file db.env
+			db.env    | 'KEY': {'value': ''}                               | is empty here
+			db.env    | 'a.b': {'value': 'x'}                              | cannot be a variable
+			db.env    | 'BYTES': {'data': 'AA=='}                          | cannot be a variable
+			db.env    | 'GIT_SSH_COMMAND': {'value': 'x', 'plain': true}   | set it as a secret
+			/etc/env  | 'B': {'value': 'x'}                                | from the folder of the project
+			a/../../b | 'B': {'value': 'x'}                                | from the folder of the project
+			""")
+	void importWithOneBadValueSetsNothing(String envFile, String value, String reason) {
+		List<Secret> before = setAll("db.env", "'KEY': {'value': 'of-db'}");
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> setAll(envFile, "'FIRST': {'value': '1'}, " + value))
+			.withMessageContaining(reason);
+		assertThat(this.store.versions()).isEqualTo(before);
+	}
+
+	@Test
+	void concealerShowsAValueOnceItIsAVariable() {
+		setAll("", "'KEY': {'value': 'password'}, 'DOMAIN': {'value': 'shop.test'}");
+		assertThat(this.store.concealer("ann", "shop").apply("password shop.test")).isEqualTo("*** ***");
+		setAll("", "'DOMAIN': {'value': 'shop.test', 'plain': true}");
+		assertThat(this.store.concealer("ann", "shop").apply("password shop.test")).isEqualTo("*** shop.test");
 	}
 
 	@Test

@@ -191,7 +191,7 @@ public final class DraftChecker {
 		}
 		EnvReferences references = new EnvReferences(draft.files());
 		if (request.origin().isApply()) {
-			checkEnvFiles(references, request, plan.findings());
+			checkEnvFiles(project, references, request, plan.findings());
 			checkVariables(project, draft, plan, withoutSecrets(project, references.unsetVariables(layout)), context);
 		}
 		if (request.rollbackTo() == null && request.files().wanted().isComplete()) {
@@ -266,9 +266,12 @@ public final class DraftChecker {
 	 * Warns of missing env files with {@code required: false}. Compose itself refuses the
 	 * other missing ones.
 	 */
-	private static void checkEnvFiles(EnvReferences references, DeployRequest request, Findings findings) {
+	private void checkEnvFiles(ProjectId project, EnvReferences references, DeployRequest request, Findings findings) {
 		ProjectDraft draft = request.draft();
-		Set<String> outside = request.options().outside().keySet();
+		Set<String> outside = new TreeSet<>(request.options().outside().keySet());
+		this.secrets.of(project.owner(), project.name())
+			.values()
+			.forEach((secret) -> outside.addAll(secret.envFiles()));
 		for (String name : references.envFiles()) {
 			// do not warn of a file that the node has looked for
 			if (!draft.files().containsKey(name) && !outside.contains(name)

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LostInputsTests {
 
 	private static final Secret SECRET = new Secret("1", new SecretName("", "shop", "KEY"), 0, 0, "", Map.of(),
-			"d29yZA==", "", false);
+			"d29yZA==", "", false, null, List.of());
 
 	private static final JsonNode IMAGE = json(Map.of("Env", List.of("DATA=/word"), "Cmd", List.of("word")));
 
