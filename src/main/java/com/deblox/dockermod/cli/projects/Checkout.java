@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks git about the folder of a project. Without git, there are no answers. */
@@ -23,7 +25,7 @@ record Checkout(CliEnvironment environment, Path folder) {
 
 	/** Marks the commit as {@code git describe} does, but also for an untracked file. */
 	Optional<String> findCommit() {
-		return git("rev-parse", "--short=12", "HEAD")
+		return awaitGit("rev-parse", "--short=12", "HEAD")
 			.map((commit) -> commit + git("status", "--porcelain").map((changes) -> changes.isEmpty() ? "" : "-dirty")
 				.orElse("-unchecked"));
 	}
@@ -48,13 +50,33 @@ record Checkout(CliEnvironment environment, Path folder) {
 
 	/** Lists the files that git tracks in the folder, by their paths there. */
 	List<String> listTracked() {
-		return git("ls-files", "-z").stream()
+		return awaitGit("ls-files", "-z").stream()
 			.flatMap((names) -> Stream.of(names.split("\0", -1)))
 			.filter((name) -> !name.isEmpty())
 			.toList();
 	}
 
 	private Optional<String> git(String... words) {
+		return textOf(run(Duration.ofSeconds(5), words));
+	}
+
+	/**
+	 * Without these answers, nothing would notice a tracked file that does not arrive.
+	 */
+	private Optional<String> awaitGit(String... words) {
+		Optional<ProgramRun> run = run(Duration.ofMinutes(1), words);
+		if (run.filter(ProgramRun::timedOut).isPresent()) {
+			throw new CommandException(ExitStatus.FAILED, "'git " + words[0] + "' has not answered within a minute in "
+					+ this.folder + ", so nothing has changed: try again");
+		}
+		return textOf(run);
+	}
+
+	private static Optional<String> textOf(Optional<ProgramRun> run) {
+		return run.filter(ProgramRun::succeeded).map((ended) -> ended.text().strip());
+	}
+
+	private Optional<ProgramRun> run(Duration limit, String... words) {
 		Path git = this.environment.program("git");
 		if (git == null) {
 			return Optional.empty();
@@ -63,12 +85,10 @@ record Checkout(CliEnvironment environment, Path folder) {
 				this.folder.toString());
 		command.command().addAll(List.of(words));
 		try {
-			return Optional.of(ProgramRun.of(command, "", Duration.ofSeconds(5)))
-				.filter(ProgramRun::succeeded)
-				.map((run) -> run.text().strip());
+			return Optional.of(ProgramRun.of(command, "", limit));
 		}
 		catch (IOException ex) {
-			// the commit only describes the deploy
+			// a git that cannot start is like none
 			return Optional.empty();
 		}
 	}
