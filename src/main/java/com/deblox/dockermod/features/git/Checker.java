@@ -94,7 +94,7 @@ final class Checker {
 		}
 		Followed after = this.store.get(name);
 		if (!after.check().waitsFor().isEmpty() || after.check().attemptIn(GitCheck.State.DEPLOYED).isEmpty()) {
-			throw DataHost.refusal("In the branch " + source.branch() + ", " + after.describe());
+			throw DataHost.refusal("In the branch " + source.branch() + ", " + after.describe(""));
 		}
 	}
 

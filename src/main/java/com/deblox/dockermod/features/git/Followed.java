@@ -32,6 +32,15 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 
 	/** Says what has happened last, as a phrase after the name of the branch. */
 	String describe() {
+		return describe(this.source.command("check") + " shows why. ");
+	}
+
+	/**
+	 * Likewise.
+	 * @param pointer a sentence that leads to the output of a failure, unless people see
+	 * it
+	 */
+	String describe(String pointer) {
 		GitCheck.Attempt last = this.check.attempt();
 		if (isPaused()) {
 			return "paused by " + this.mode.pausedBy() + ", until " + this.source.command("resume");
@@ -51,17 +60,16 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 					? "" : ", and " + GitCheck.shown(this.check.seen()) + " changes no file of the project");
 			case SUPERSEDED -> " was deployed before a change by hand: " + this.source.command("check --again")
 					+ " deploys the newest commit once more";
-			case FAILED -> " has failed: " + remedy(last);
+			case FAILED -> " has failed. " + pointer + remedy(last);
 		};
 	}
 
 	private String remedy(GitCheck.Attempt failed) {
 		if (!failed.objections().isEmpty()) {
-			return "the deploy objects, and nothing has changed. Fix the cause, or deploy this commit all the same with "
-					+ this.source.command("check --accept " + String.join(",", failed.objections().keySet())
-							+ " --commit " + GitCheck.shown(failed.commit()));
+			return "Push a fix, or accept its objections with " + this.source.command("check --accept "
+					+ String.join(",", failed.objections().keySet()) + " --commit " + GitCheck.shown(failed.commit()));
 		}
-		return this.source.command("check") + " shows the output, and tries once more with --again";
+		return "Push a fix, or try once more with " + this.source.command("check --again");
 	}
 
 	/**
@@ -101,8 +109,9 @@ record Followed(GitSource source, GitEntry.Mode mode, GitCheck check) {
 			return Optional.of(problem(home, this.check.failingSince(),
 					"its branch cannot be read: " + this.source.command("check") + " says why", this.check.error()));
 		}
-		return findFailure().map((failed) -> problem(home, failed.began(),
-				"commit " + GitCheck.shown(failed.commit()) + " has failed: " + remedy(failed),
+		return findFailure().map((failed) -> problem(
+				home, failed.began(), "commit " + GitCheck.shown(failed.commit()) + " has failed. "
+						+ this.source.command("check") + " shows why. " + remedy(failed),
 				RunOutput.endOf(failed.output(), LONGEST_OUTPUT)));
 	}
 

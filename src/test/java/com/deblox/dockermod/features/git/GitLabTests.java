@@ -465,12 +465,14 @@ class GitLabTests extends LabTests {
 		run(0, "git", "check");
 		assertThat(inWeb("cat /page")).isEqualTo("one");
 
-		run(0, "git", "check");
+		// a node rewrites the file once, within a minute after its last change
+		await(200).untilAsserted(() -> {
+			List<String> before = storedBranches();
+			String checked = branch().path("checked").asString();
+			await(90).until(() -> !branch().path("checked").asString().equals(checked));
+			assertThat(storedBranches()).isEqualTo(before);
+		});
 		List<String> stored = storedBranches();
-		String checked = branch().path("checked").asString();
-		await(150).until(() -> !branch().path("checked").asString().equals(checked));
-		run(0, "git", "check");
-		assertThat(storedBranches()).isEqualTo(stored);
 		assertThat(run(0, "git", "pause").out()).contains("alice/shop deploys no commits");
 		await(30).until(() -> !storedBranches().equals(stored));
 	}

@@ -51,11 +51,14 @@ record BranchFiles(FollowedBranches.Branch branch, Map<String, String> files, Fi
 		boolean isSame = (own.equals(pushed) || (named.isEmpty() && pushed.isEmpty()))
 				&& (namedEnv.isEmpty() ? pushedEnv.containsAll(ownEnv) : ownEnv.equals(namedEnv));
 		if (!isSame) {
+			String options = (asOptions(pushed.stream().filter((name) -> named.isEmpty())) + " "
+					+ this.branch.options())
+				.strip();
 			this.findings.report(FindingKind.OTHER_FILES,
 					"This deploy reads " + listed(own, ownEnv) + ", and the pushes to " + this.branch.name() + " read "
-							+ listed(pushed, pushedEnv) + ": push your change, or deploy from a clean checkout"
-							+ (named.isEmpty() ? " with" + asOptions(pushed.stream()) : " with")
-							+ (this.branch.options().isEmpty() ? "" : " " + this.branch.options()) + ".");
+							+ (pushed.isEmpty() ? "other files" : listed(pushed, pushedEnv))
+							+ ": push your change, or deploy from a clean checkout"
+							+ (options.isEmpty() ? "" : " with " + options) + ".");
 		}
 	}
 

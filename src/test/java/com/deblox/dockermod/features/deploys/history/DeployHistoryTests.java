@@ -13,11 +13,14 @@ import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.features.deploys.extensions.FollowedBranches;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,6 +82,19 @@ class DeployHistoryTests {
 			.contains("'dockermod history -p ", " 7'");
 		this.history.put(deploy(SHOP, 8, "x"));
 		assertThat(new FailedDeploys(this.history, (project) -> Optional.empty()).problems()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "ann, true, abc, 0", "ann, false, abc, 1", "git, true, abc, 1", "ann, true, '', 1" })
+	void failedPushIsNoSecondProblemWhileItsBranchReportsIt(String pusher, boolean isFailing, String commit,
+			int problems) {
+		Deploy failed = deploy(SHOP, 1, "").withReport(DeployReport.of(commit, null, List.of())).failed();
+		this.history.put(failed);
+		this.history.noteFailure(failed, "no database");
+		assertThat(new FailedDeploys(this.history,
+				(project) -> Optional
+					.of(new FollowedBranches.Branch("main", pusher, "", isFailing, List.of(), List.of(), "", "")))
+			.problems()).hasSize(problems);
 	}
 
 	@Test
