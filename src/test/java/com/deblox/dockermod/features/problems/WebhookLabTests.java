@@ -40,6 +40,8 @@ class WebhookLabTests extends LabTests {
 		await(30).untilAsserted(() -> assertThat(
 				Dockermod.run(node2, "webhook", "set", url, "--format", "ntfy", "--heartbeat", url).toString())
 			.contains("took a test message", "took a heartbeat"));
+		assertThat(node2.send("GET", "/cluster/audit").text()).contains("/cluster/receivers/")
+			.doesNotContain("/cgi-bin/hidden");
 		assertThat(Dockermod.run(node3, "doctor").out()).doesNotContain("webhook");
 		lab.docker("node2", "run", "-d", "--name", "broken", "busybox", "false");
 		await(60).untilAsserted(() -> assertThat(calls()).anyMatch((call) -> call.contains("Problem: broken")));
@@ -48,8 +50,6 @@ class WebhookLabTests extends LabTests {
 		assertThat(calls()).filteredOn((call) -> call.contains("broken")).hasSize(2);
 		await(90).untilAsserted(
 				() -> assertThat(calls()).filteredOn((call) -> call.startsWith("GET")).hasSizeGreaterThan(1));
-		assertThat(node2.send("GET", "/cluster/audit").text()).contains("/cluster/receivers/")
-			.doesNotContain("/cgi-bin/hidden");
 	}
 
 	private static List<String> calls() {
