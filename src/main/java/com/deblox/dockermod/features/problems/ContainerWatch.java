@@ -81,7 +81,7 @@ final class ContainerWatch implements EventListener, OwnProblems, Runnable {
 		this.clock = clock;
 		// the other nodes kept them while this node restarted
 		shared.values().stream().filter(this::isOwn).forEach((problem) -> {
-			if (problem.kind() == Kind.STALE_PROXY || problem.kind() == Kind.SITE_FAILING) {
+			if (!ProblemClassifier.KINDS.contains(problem.kind())) {
 				this.reported.computeIfAbsent(problem.kind(), (kind) -> new ArrayList<>()).add(problem);
 			}
 			else {

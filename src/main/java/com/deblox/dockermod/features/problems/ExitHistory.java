@@ -14,14 +14,15 @@ import com.deblox.dockermod.base.docker.DaemonEvent;
  * @param code its exit code
  * @param outOfMemory the time at which it last had no memory left, in seconds since 1970
  * @param kills how often in a row the kernel has killed processes, and it has run on
+ * @param burst the time of the first event of the last such kill
  */
-record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMemory, int kills) {
+record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMemory, int kills, long burst) {
 
-	static final ExitHistory NONE = new ExitHistory(false, 0, 0, 0, 0, 0);
+	static final ExitHistory NONE = new ExitHistory(false, 0, 0, 0, 0, 0, 0);
 
 	static final Set<String> ACTIONS = Set.of("start", "kill", "stop", "oom", "die");
 
-	private static final ExitHistory ASKED = new ExitHistory(true, 0, 0, 0, 0, 0);
+	private static final ExitHistory ASKED = new ExitHistory(true, 0, 0, 0, 0, 0, 0);
 
 	private static final int OFTEN = 3;
 
@@ -33,7 +34,7 @@ record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMe
 
 	/** Stands in for the events that a node has forgotten at its restart. */
 	static ExitHistory ofManyKills(long now) {
-		return new ExitHistory(false, 0, 0, 0, now, OFTEN);
+		return new ExitHistory(false, 0, 0, 0, now, OFTEN, now);
 	}
 
 	ExitHistory after(DaemonEvent event) {
@@ -42,20 +43,19 @@ record ExitHistory(boolean isAsked, int count, long time, int code, long outOfMe
 			case "start" -> this.isAsked ? NONE : this;
 			case "kill" -> ENDING.contains(event.attributes().getOrDefault("signal", "")) ? ASKED : this;
 			case "stop" -> ASKED;
-			case "oom" -> new ExitHistory(this.isAsked, this.count, this.time, this.code, now, killsAfter(now));
+			case "oom" -> killed(now);
 			case "die" -> this.isAsked ? this
 					: new ExitHistory(false, (now - this.time < ProblemClassifier.RECENT) ? this.count + 1 : 1, now,
-							codeOf(event), this.outOfMemory, 0);
+							codeOf(event), this.outOfMemory, 0, 0);
 			default -> this;
 		};
 	}
 
-	private int killsAfter(long now) {
-		long pause = now - this.outOfMemory;
-		if (pause >= ProblemClassifier.RECENT) {
-			return 1;
-		}
-		return (pause > BURST) ? this.kills + 1 : this.kills;
+	private ExitHistory killed(long now) {
+		boolean isNewBurst = this.kills == 0 || now - this.burst > BURST;
+		int before = (now - this.outOfMemory < ProblemClassifier.RECENT) ? this.kills : 0;
+		return new ExitHistory(this.isAsked, this.count, this.time, this.code, now, isNewBurst ? before + 1 : before,
+				isNewBurst ? now : this.burst);
 	}
 
 	/**

@@ -32,6 +32,10 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	 */
 	static final long RECENT = 600;
 
+	/** The kinds that it finds. */
+	static final Set<Kind> KINDS = Set.of(Kind.FAILED, Kind.START_FAILED, Kind.OUT_OF_MEMORY, Kind.RESTART_LOOP,
+			Kind.UNHEALTHY);
+
 	private static final int LOOP = 3;
 
 	private static final int KILLED = 137;

@@ -176,6 +176,16 @@ class ContainerWatchTests {
 	}
 
 	@Test
+	void killsWithoutAPauseAreAProblemToo() {
+		is("running", 0, 0, "");
+		for (int second = 0; second < 10; second++) {
+			event("oom", "", "");
+			after(1);
+		}
+		assertThat(after(5)).extracting(Problem::kind).containsExactly(Kind.OUT_OF_MEMORY);
+	}
+
+	@Test
 	void siteThatFailsAtTwoIngressHostsIsOneProblem() {
 		assertThat(Problems.byKey(Stream.of("a", "b")
 			.map((host) -> Problem.of(Kind.SITE_FAILING, new NodeName(host), "shop.test", "", Instant.EPOCH, "", ""))
