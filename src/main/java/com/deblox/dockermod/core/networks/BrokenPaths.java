@@ -80,6 +80,9 @@ public final class BrokenPaths {
 			if (report.lacksRules()) {
 				reasons.putIfAbsent(node, PathReport.LOST_RULES);
 			}
+			if (report.dropsSince() != null) {
+				reasons.putIfAbsent(node, PathReport.DROPS);
+			}
 		});
 		return reasons;
 	}

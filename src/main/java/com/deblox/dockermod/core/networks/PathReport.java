@@ -3,6 +3,8 @@ package com.deblox.dockermod.core.networks;
 import java.util.List;
 
 import com.deblox.dockermod.cluster.membership.HostNotices;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What keeps the containers of one host from reaching others. Other versions read the
@@ -11,16 +13,23 @@ import com.deblox.dockermod.cluster.membership.HostNotices;
  * @param rulesLostSince when the node missed Docker's firewall rules, in seconds since
  * 1970, or 0
  * @param paths the broken paths to other hosts
+ * @param dropsSince when the node noticed that its firewall drops the packets of its
+ * containers, in seconds since 1970, or {@code null}
  */
-public record PathReport(long rulesLostSince, List<PathReport.Path> paths) {
+public record PathReport(long rulesLostSince, List<PathReport.Path> paths,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long dropsSince) {
 
 	/** The fault, with its remedy after the last colon. */
 	public static final String LOST_RULES = "a firewall or a script has removed Docker's firewall rules, so containers "
 			+ "can miss each other, their published ports and the internet: run 'systemctl restart docker' there, "
 			+ "which restarts its containers unless the daemon has live-restore";
 
+	/** The fault, with its remedy after the last colon. */
+	public static final String DROPS = "a forward chain of its firewall drops the packets between its containers and other hosts: "
+			+ "accept those of Docker's bridges there, in nftables with 'iifname \"br-*\" accept'";
+
 	boolean isFine() {
-		return !lacksRules() && this.paths.isEmpty();
+		return this.dropsSince == null && !lacksRules() && this.paths.isEmpty();
 	}
 
 	public boolean lacksRules() {

@@ -91,6 +91,17 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 				this.neighbours, this.directory.self());
 	}
 
+	/**
+	 * Whether the firewall drops the packets of this host's containers. The kernel's note
+	 * counts only while other hosts have a container to knock at.
+	 */
+	boolean isForwardingDropped() {
+		return !this.local.networks().isEmpty() && DroppedPackets.OF_THIS_HOST.dropsForwarded() && paths().stream()
+			.flatMap((path) -> path.networks().stream())
+			.filter((network) -> !network.isolates())
+			.anyMatch((network) -> this.local.endpoints(network.id()).stream().anyMatch(Segment.Endpoint::isRunning));
+	}
+
 	private boolean isGateway(String address, List<LocalNetwork> networks) {
 		return networks.stream()
 			.flatMap((network) -> Stream.concat(Stream.of(network.overlay()),

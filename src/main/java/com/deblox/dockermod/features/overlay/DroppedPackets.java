@@ -47,6 +47,9 @@ record DroppedPackets(Path lists) {
 			rule(FirewallRule.BRIDGES, "tcp", Neighbour.PROBE_PORT), rule(FirewallRule.BRIDGES, "udp", NameServer.PORT),
 			rule(FirewallRule.BRIDGES, "tcp", NameServer.PORT));
 
+	/** The list for the packets on their way from another host to a container. */
+	private static final String FORWARDED = "dockermod-forward";
+
 	/**
 	 * The check looks several times, because a packet that passes also has a note for a
 	 * moment.
@@ -70,6 +73,28 @@ record DroppedPackets(Path lists) {
 	/** Returns the rules for {@code nat INPUT}, which remove the notes. */
 	static List<String> after(List<String> gateways) {
 		return matches(gateways, "").map((match) -> match + " --remove").toList();
+	}
+
+	/**
+	 * Returns the rules for {@code mangle FORWARD}, which note the knocks of other hosts.
+	 * The kernel passes a packet between two ports of a bridge through its forward
+	 * chains.
+	 */
+	static List<String> beforeForward(List<LocalNetwork> networks) {
+		return knocks(networks).map((match) -> match + " --set").toList();
+	}
+
+	/** Returns the rules for {@code mangle POSTROUTING}, where the knocks end. */
+	static Stream<String> afterForward(List<LocalNetwork> networks) {
+		return knocks(networks).map((match) -> match + " --remove -j DROP");
+	}
+
+	private static Stream<String> knocks(List<LocalNetwork> networks) {
+		return networks.stream()
+			.filter((network) -> !network.isolates())
+			.map((network) -> "-o " + network.bridge() + " -s " + network.overlay().subnet() + " -p udp --dport "
+					+ Neighbour.PROBE_PORT + " -m addrtype ! --src-type LOCAL -m recent --name " + FORWARDED
+					+ " --mask 0.0.0.0");
 	}
 
 	/**
@@ -114,6 +139,28 @@ record DroppedPackets(Path lists) {
 		}
 	}
 
+	static void knockAtContainer(String address) {
+		try (DatagramChannel udp = DatagramChannel.open()) {
+			udp.configureBlocking(false);
+			udp.send(ByteBuffer.allocate(1),
+					new InetSocketAddress(InetAddress.ofLiteral(address), Neighbour.PROBE_PORT));
+		}
+		catch (IOException | IllegalArgumentException ex) {
+			logger.debug("No packet reaches {}: {}", address, ex.toString());
+		}
+	}
+
+	/** Whether the firewall has dropped the last knock at a container of this host. */
+	boolean dropsForwarded() {
+		for (int look = 1; !read(FORWARDED).isEmpty(); look++) {
+			if (look == LOOKS) {
+				return true;
+			}
+			LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+		}
+		return false;
+	}
+
 	/**
 	 * Returns the rules that the firewall lacks.
 	 * @param hosts the addresses of the other hosts. A firewall may drop the packets of
@@ -130,7 +177,7 @@ record DroppedPackets(Path lists) {
 
 	private List<FirewallRule> look(Collection<String> hosts) {
 		return NEEDED.stream().flatMap((rule) -> {
-			List<String> notes = read(rule);
+			List<String> notes = read(listOf(rule));
 			if (!rule.link().isEmpty()) {
 				return notes.isEmpty() ? Stream.empty() : Stream.of(rule);
 			}
@@ -140,9 +187,9 @@ record DroppedPackets(Path lists) {
 		}).toList();
 	}
 
-	private List<String> read(FirewallRule rule) {
+	private List<String> read(String list) {
 		try {
-			return Files.readAllLines(this.lists.resolve(listOf(rule)));
+			return Files.readAllLines(this.lists.resolve(list));
 		}
 		catch (IOException ex) {
 			// a host without overlays has no lists

@@ -24,6 +24,7 @@ final class Firewall {
 			.stream()
 			.map((network) -> toGateway(network) + " -s " + network.local().overlay().subnet())
 			.toList();
+		List<LocalNetwork> networks = kernelState.networks().stream().map(KernelState.Network::local).toList();
 		// iptables changes the tables in this order, so the rules that remove notes must
 		// come before those that write them
 		return Stream
@@ -31,7 +32,9 @@ final class Firewall {
 					new FirewallChain("nat", "INPUT", DroppedPackets.after(gateways)),
 					new FirewallChain("mangle", "INPUT",
 							Stream.concat(DroppedPackets.before(gateways), forgedQueries(kernelState)).toList()),
-					new FirewallChain("mangle", "POSTROUTING", leaving()),
+					new FirewallChain("mangle", "POSTROUTING",
+							Stream.concat(leaving().stream(), DroppedPackets.afterForward(networks)).toList()),
+					new FirewallChain("mangle", "FORWARD", DroppedPackets.beforeForward(networks)),
 					new FirewallChain("filter", "INPUT", accepted(kernelState)),
 					new FirewallChain("nat", "PREROUTING", toServer(kernelState)),
 					new FirewallChain("filter", "OUTPUT", answers(kernelState)),

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,13 +60,25 @@ record HostPath(Neighbour neighbour, List<LocalNetwork> networks, String gateway
 	}
 
 	/**
-	 * Sends a packet of the full size, within about 4 s.
+	 * Sends a packet of the full size, within about 4 s, and lets the other host check
+	 * the rest of the way to its containers.
 	 * @return the size of the largest packet that passes, or 0
 	 */
 	int measure(Neighbour.Transport transport) {
+		findContainer().ifPresent(transport::knock);
 		int largest = transport.echo(this.gateway, mtu());
 		// the kernel answers also if the name server is dead, or its host is busy
 		return (largest == 0 && answersProbe(transport)) ? mtu() : largest;
+	}
+
+	private Optional<String> findContainer() {
+		return this.networks.stream()
+			.filter((network) -> !network.isolates())
+			.flatMap((network) -> Stream.ofNullable(this.neighbour.report().segment(network.id()))
+				.flatMap((segment) -> segment.endpoints().stream())
+				.filter((one) -> one.isRunning() && network.overlay().subnet().hasAddress(one.address())))
+			.map(Segment.Endpoint::address)
+			.findFirst();
 	}
 
 	/**

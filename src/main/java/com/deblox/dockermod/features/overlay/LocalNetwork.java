@@ -16,9 +16,11 @@ import tools.jackson.databind.JsonNode;
  * @param idOfDaemon the id that the daemon gave it
  * @param mtu the size of its largest packet
  * @param project its compose project, or an empty string
+ * @param isolates whether Docker drops the packets between its containers
  * @param overlay its addresses
  */
-record LocalNetwork(String name, String idOfDaemon, int mtu, String project, boolean isInternal, Overlay overlay) {
+record LocalNetwork(String name, String idOfDaemon, int mtu, String project, boolean isInternal, boolean isolates,
+		Overlay overlay) {
 
 	/** Reads a network of the daemon, or returns {@code null} if it is no overlay. */
 	static @Nullable LocalNetwork of(JsonNode network) {
@@ -30,6 +32,7 @@ record LocalNetwork(String name, String idOfDaemon, int mtu, String project, boo
 		}
 		return new LocalNetwork(details.exactName(), details.id(),
 				details.options().path(Overlay.MTU).asInt(overlay.mtu()), projectOf(details), details.isInternal(),
+				details.options().path("com.docker.network.bridge.enable_icc").asString("").matches("(?i)0|f|false"),
 				overlay);
 	}
 

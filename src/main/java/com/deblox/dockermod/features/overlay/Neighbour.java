@@ -209,6 +209,9 @@ final class Neighbour implements AutoCloseable {
 		/** Returns the size of the largest packet that its name server answers, or 0. */
 		int echo(String gateway, int mtu);
 
+		/** Sends a packet towards a container, which its host notes and then drops. */
+		void knock(String container);
+
 	}
 
 }

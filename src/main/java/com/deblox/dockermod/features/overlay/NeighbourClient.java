@@ -54,6 +54,11 @@ record NeighbourClient(PeerStreams streams) implements Neighbour.Transport {
 	}
 
 	@Override
+	public void knock(String container) {
+		DroppedPackets.knockAtContainer(container);
+	}
+
+	@Override
 	public boolean reaches(String gateway, Duration timeout) {
 		try (Socket socket = new Socket(Proxy.NO_PROXY)) {
 			socket.connect(new InetSocketAddress(InetAddress.ofLiteral(gateway), Neighbour.PROBE_PORT),

@@ -154,7 +154,9 @@ public final class OverlayCheck {
 			problems.addAll(this.overlays.failures().values());
 			List<String> unreached = probeNeighbours();
 			problems.addAll(findMissingRules());
-			problems.addAll(ForwardPolicy.findProblems(this.subnets.daemon()));
+			List<String> ofPolicy = ForwardPolicy.findProblems(this.subnets.daemon());
+			boolean isUnexplained = ofPolicy.isEmpty() && ofDocker.isEmpty() && this.attachments.isForwardingDropped();
+			problems.addAll(isUnexplained ? List.of(PathReport.DROPS) : ofPolicy);
 			problems.addAll(unreached);
 			problems.addAll(this.masks.findCollisions(Deadline.in(CALL_TIME)));
 			problems.addAll(this.addresses.findHints(Deadline.in(LIST_TIME)));

@@ -63,7 +63,8 @@ class OverlayConfiguration {
 	@Bean(initMethod = "start")
 	PathWatch pathWatch(Attachments attachments, NeighbourClient wire, DockerRules rules, BrokenPaths cluster,
 			Clock clock) {
-		return new PathWatch(attachments::paths, wire, rules::areLost, cluster::share, clock);
+		return new PathWatch(attachments::paths, wire, rules::areLost, attachments::isForwardingDropped, cluster::share,
+				clock);
 	}
 
 	@Bean

@@ -29,6 +29,9 @@ record PathProblems(BrokenPaths paths) implements ProblemSource {
 				.add(problem(Problem.Kind.PATH_BROKEN, host, first.since(), first.describe(host + " and " + others)));
 		});
 		this.paths.reports().forEach((host, report) -> {
+			if (report.dropsSince() != null) {
+				problems.add(problem(Problem.Kind.PATH_BROKEN, host, report.dropsSince(), PathReport.DROPS));
+			}
 			if (report.lacksRules()) {
 				problems.add(problem(Problem.Kind.FIREWALL_RULES_LOST, host, report.rulesLostSince(),
 						PathReport.LOST_RULES));

@@ -44,6 +44,8 @@ final class PathWatch implements AutoCloseable {
 
 	private final BooleanSupplier lacksRules;
 
+	private final BooleanSupplier dropsForwarded;
+
 	private final Consumer<PathReport> cluster;
 
 	private final Clock clock;
@@ -61,11 +63,14 @@ final class PathWatch implements AutoCloseable {
 
 	private long rulesLostSince;
 
+	private @Nullable Long dropsSince;
+
 	PathWatch(Supplier<List<HostPath>> paths, Neighbour.Transport transport, BooleanSupplier lacksRules,
-			Consumer<PathReport> cluster, Clock clock) {
+			BooleanSupplier dropsForwarded, Consumer<PathReport> cluster, Clock clock) {
 		this.paths = paths;
 		this.transport = transport;
 		this.lacksRules = lacksRules;
+		this.dropsForwarded = dropsForwarded;
 		this.cluster = cluster;
 		this.clock = clock;
 	}
@@ -90,7 +95,11 @@ final class PathWatch implements AutoCloseable {
 		}
 		broken.removeIf((path) -> path.networks().isEmpty());
 		checkRules();
-		this.cluster.accept(new PathReport(this.rulesLostSince, broken));
+		boolean drops = this.checksWithoutRules == 0 && this.dropsForwarded.getAsBoolean();
+		if (drops != (this.dropsSince != null)) {
+			this.dropsSince = drops ? Long.valueOf(this.clock.instant().getEpochSecond()) : null;
+		}
+		this.cluster.accept(new PathReport(this.rulesLostSince, broken, this.dropsSince));
 	}
 
 	private boolean isDue(Instant last, boolean isBroken) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -75,6 +76,11 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 					names.stream().map((name) -> name.toLowerCase(Locale.ROOT)).distinct().toList(), links,
 					NOT_READY.contains(health) ? health : null, isLasting ? true : null, null);
 			return settings.address().isEmpty() ? running.stopped() : running;
+		}
+
+		@JsonIgnore
+		boolean isRunning() {
+			return !this.names.isEmpty();
 		}
 
 		boolean lasts() {

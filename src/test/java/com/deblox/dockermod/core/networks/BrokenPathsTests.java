@@ -45,7 +45,8 @@ class BrokenPathsTests {
 					new PathReport(0,
 							Stream.of(report.substring(2).split("", 0))
 								.map((other) -> new PathReport.Path(other, List.of("net"), 5702, 0, 1370, 1))
-								.toList()));
+								.toList(),
+							null));
 		}
 		assertThat(
 				words(this.paths.findCutOff("net", new NodeName(home), (node) -> running.contains(node.value()) ? 1 : 0)
@@ -58,7 +59,7 @@ class BrokenPathsTests {
 
 	@Test
 	void hostWithoutDockersRulesIsCutOffInEachNetwork() {
-		report("a", new PathReport(1, List.of()));
+		report("a", new PathReport(1, List.of(), null));
 		assertThat(this.paths.findCutOff("net", null, (node) -> 0))
 			.isEqualTo(Map.of(new NodeName("a"), PathReport.LOST_RULES));
 	}

@@ -77,7 +77,7 @@ class DnsSettingsTests {
 		ObjectNode spec = (ObjectNode) JsonMapper.shared()
 			.readTree("{\"HostConfig\": {\"Dns\": [\"10.9.7.1\"], \"DnsOptions\": [\"ndots:2\"]}}");
 		assertThat(new Attachments(mock(), mock(), mock(), host("search a")).changeContainer(spec,
-				List.of(new LocalNetwork("shop", "1", 1400, "", false, OVERLAY))))
+				List.of(new LocalNetwork("shop", "1", 1400, "", false, false, OVERLAY))))
 			.singleElement()
 			.asString()
 			.contains("ndots:2 with the search domain a");
@@ -97,7 +97,7 @@ class DnsSettingsTests {
 		ObjectNode spec = JsonMapper.shared().createObjectNode();
 		spec.putObject("NetworkingConfig").putObject("EndpointsConfig").putObject("front");
 		assertThat(new Attachments(mock(), mock(), mock(), host("nameserver 127.0.0.1")).changeContainer(spec,
-				List.of(new LocalNetwork("back", "1", 1400, "", true, OVERLAY))))
+				List.of(new LocalNetwork("back", "1", 1400, "", true, false, OVERLAY))))
 			.singleElement()
 			.asString()
 			.contains("loopback", "--dns");
@@ -108,7 +108,7 @@ class DnsSettingsTests {
 			.createObjectNode()
 			.set("HostConfig", JsonMapper.shared().readTree(hostConfig));
 		assertThat(new Attachments(mock(), mock(), mock(), host(host)).changeContainer(spec,
-				List.of(new LocalNetwork("shop", "1", 1400, "", false, OVERLAY))))
+				List.of(new LocalNetwork("shop", "1", 1400, "", false, false, OVERLAY))))
 			.isEmpty();
 		return spec.path("HostConfig");
 	}

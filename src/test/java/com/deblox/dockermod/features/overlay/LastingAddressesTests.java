@@ -46,7 +46,7 @@ class LastingAddressesTests {
 
 	private static final Subnet SUBNET = Objects.requireNonNull(Subnet.parse("10.9.0.0/24"));
 
-	private static final LocalNetwork NET = new LocalNetwork("net", "cd".repeat(32), 1370, "", false,
+	private static final LocalNetwork NET = new LocalNetwork("net", "cd".repeat(32), 1370, "", false, false,
 			new Overlay("ab".repeat(32), SUBNET, SUBNET, "", 0, false, 1370));
 
 	private final List<ObjectNode> rows = new ArrayList<>();

@@ -43,7 +43,7 @@ class NameMasksTests {
 
 	private static final Subnet SUBNET = Objects.requireNonNull(Subnet.parse("10.9.0.0/16"));
 
-	private static final LocalNetwork BLOG = new LocalNetwork("blog", "1", 1400, "", false,
+	private static final LocalNetwork BLOG = new LocalNetwork("blog", "1", 1400, "", false, false,
 			new Overlay("1", SUBNET, SUBNET, "", 0, false, 1400));
 
 	private final ObjectNode app = json("""
@@ -165,7 +165,7 @@ class NameMasksTests {
 
 	@Test
 	void beforeStartLeavesAContainerWhoseOwnNameIsInTwoOverlays() {
-		LocalNetwork second = new LocalNetwork("proxy", "2", 1400, "", false,
+		LocalNetwork second = new LocalNetwork("proxy", "2", 1400, "", false, false,
 				new Overlay("2", SUBNET, SUBNET, "", 0, false, 1400));
 		given(this.local.find("proxy")).willReturn(second);
 		given(this.local.containers()).willReturn(Map.of(ID, LocalContainer.of(this.app, List.of(BLOG, second))));

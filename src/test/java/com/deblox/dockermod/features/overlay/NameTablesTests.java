@@ -92,7 +92,7 @@ class NameTablesTests {
 	}
 
 	private static LocalNetwork network(String name, String digit) {
-		return new LocalNetwork(name, digit.repeat(64), 1400, "", false,
+		return new LocalNetwork(name, digit.repeat(64), 1400, "", false, false,
 				new Overlay(digit.repeat(64), SUBNET, SUBNET, "", 0, false, 0));
 	}
 

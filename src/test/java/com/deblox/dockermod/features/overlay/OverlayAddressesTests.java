@@ -27,7 +27,7 @@ class OverlayAddressesTests {
 
 	private static final Subnet SUBNET = Objects.requireNonNull(Subnet.parse("10.9.0.0/16"));
 
-	private static final LocalNetwork NETWORK = new LocalNetwork("shop", "cd".repeat(32), 1370, "", false,
+	private static final LocalNetwork NETWORK = new LocalNetwork("shop", "cd".repeat(32), 1370, "", false, false,
 			new Overlay("ab".repeat(32), SUBNET, SUBNET, "fd00:1::/64", 0, false, 1370));
 
 	private static final KernelState.Host HOST = new KernelState.Host("b", "192.0.2.2", "");

@@ -22,7 +22,7 @@ class OverlayDirectoryTests {
 
 	private static final Subnet SUBNET = Objects.requireNonNull(Subnet.parse("10.9.0.0/16"));
 
-	private static final LocalNetwork BLOG = new LocalNetwork("blog", "1", 1400, "", false,
+	private static final LocalNetwork BLOG = new LocalNetwork("blog", "1", 1400, "", false, false,
 			new Overlay("1", SUBNET, SUBNET, "", 0, false, 1400));
 
 	private final ShardedMap<ContainerEntry> containers = IndexFixtures.containers("a");

@@ -43,7 +43,7 @@ class OverlayReportTests {
 
 	private static final Subnet SUBNET = Objects.requireNonNull(Subnet.parse("10.208.0.0/20"));
 
-	private static final LocalNetwork NETWORK = new LocalNetwork("shop", "cd".repeat(32), 1370, "", false,
+	private static final LocalNetwork NETWORK = new LocalNetwork("shop", "cd".repeat(32), 1370, "", false, false,
 			new Overlay(ID, SUBNET, SUBNET, "", 0, true, 1370));
 
 	/** Nodes keep such lines, so every later version must read them. */
@@ -174,6 +174,11 @@ class OverlayReportTests {
 		@Override
 		public int echo(String gateway, int mtu) {
 			return 0;
+		}
+
+		@Override
+		public void knock(String container) {
+			throw new UnsupportedOperationException();
 		}
 
 		@Override

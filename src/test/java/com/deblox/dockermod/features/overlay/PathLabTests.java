@@ -80,6 +80,30 @@ class PathLabTests extends LabTests {
 
 	@Test
 	@Tag("release-outages")
+	void forwardChainThatDropsIsAProblemWhoseRemedyWorks() throws IOException {
+		write("1", 3,
+				"client: {image: busybox, command: sleep 1000, stop_signal: KILL, environment: ['constraint:node==node3']}",
+				"");
+		this.shop.deploy();
+		assertThat(Dockermod.run(node1, "doctor").out()).doesNotContain("forward chain");
+		try {
+			onHost("node3", "nft add table inet own && nft add chain inet own forward "
+					+ "'{ type filter hook forward priority 0; policy drop; }'");
+			assertThat(in("node3", "shop-client-1", "timeout 3 wget -qO- db").exit()).isNotZero();
+			assertThat(Dockermod.run(node1, "doctor").out()).contains("On node3, a forward chain");
+			await(SECONDS).untilAsserted(() -> assertThat(problems()).containsOnlyOnce("path-broken")
+				.contains("node3 has no working path", "a forward chain"));
+			onHost("node3", "nft add rule inet own forward 'iifname \"br-*\" accept'");
+			OverlayLab.awaitPage("node3", "shop-client-1", "db", "db");
+			await(SECONDS).untilAsserted(() -> assertThat(problems()).doesNotContain("path-broken"));
+		}
+		finally {
+			onHost("node3", "nft delete table inet own");
+		}
+	}
+
+	@Test
+	@Tag("release-outages")
 	void drainAndFailoverAvoidAHostWithoutAPath() throws IOException {
 		write("1", 3, "", "");
 		this.shop.deploy();

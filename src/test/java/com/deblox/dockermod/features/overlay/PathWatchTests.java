@@ -45,7 +45,7 @@ class PathWatchTests {
 
 	private volatile boolean lacksRules;
 
-	private volatile PathReport report = new PathReport(0, List.of());
+	private volatile PathReport report = new PathReport(0, List.of(), null);
 
 	private final PathWatch watch = watch();
 
@@ -105,7 +105,8 @@ class PathWatchTests {
 	}
 
 	private static LocalNetwork network(String name, int mtu) {
-		return new LocalNetwork(name, name, mtu, "", false, new Overlay(name, SUBNET, SUBNET, "", 0, false, mtu));
+		return new LocalNetwork(name, name, mtu, "", false, false,
+				new Overlay(name, SUBNET, SUBNET, "", 0, false, mtu));
 	}
 
 	private PathWatch watch() {
@@ -125,7 +126,8 @@ class PathWatchTests {
 		given(transport.reaches(any(), any())).willAnswer((call) -> this.kernelAnswers);
 		Clock clock = mock();
 		given(clock.instant()).willAnswer((call) -> this.now.get());
-		return new PathWatch(() -> paths, transport, () -> this.lacksRules, (report) -> this.report = report, clock);
+		return new PathWatch(() -> paths, transport, () -> this.lacksRules, () -> false,
+				(report) -> this.report = report, clock);
 	}
 
 }
