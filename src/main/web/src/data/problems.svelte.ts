@@ -11,8 +11,12 @@ export class ProblemList {
   total = $state(0);
 
   /** The failure of a project's last deploy, until another one succeeds. */
-  failedDeployOf({ name, host, owner }: Place): Problem | undefined {
-    return this.all.find((each) => each.kind === 'deploy-failed' && each.project === name && each.dockerInstance === host && (node.me?.role === 'user' || each.owner === owner));
+  failedDeployOf(project: Place): Problem | undefined {
+    return this.ofProject('deploy-failed', project);
+  }
+
+  ofProject(kind: string, { name, host, owner }: Place): Problem | undefined {
+    return this.all.find((each) => each.kind === kind && each.project === name && each.dockerInstance === host && (node.me?.role === 'user' || each.owner === owner));
   }
 
   /** Keeps the list current, until the returned function is called. With an id, it has only that container. */

@@ -59,6 +59,7 @@
   const found = $derived(named.find((each) => each.host === (project.host || each.host)));
   const members = $derived(found?.members ?? []);
   const failure = $derived(found && problems.failedDeployOf(found));
+  const lack = $derived(found && problems.ofProject('replicas-missing', found));
   const away = $derived(nodes.down.map((host) => ({ host, total: members.filter(({ dockerInstance }) => dockerInstance === host.dockerInstance).length })).filter(({ total }) => total > 0));
   /** An address without an owner can mean the project of a user. */
   const others = $derived(projects.isLoaded && named.length === 0 && !project.run ? projects.all.filter((each) => each.name === name) : []);
@@ -165,8 +166,9 @@
         {#snippet actions()}{#if mayDeploy}<a class="button" href={addressOf(place, 'history')}>See the history</a>{/if}{/snippet}
       </Warning>
     {/if}
-    <Services project={name} {members} onscale={mayDeploy && !project.isRunning ? (service) => (scaled = service) : undefined} />
-    {#if members.length === 0 && projects.isLoaded && !project.isRunning}
+    {#if lack}<Warning tone="bad" text="This project lacks replicas of its last deploy: {lack.reason}." />{/if}
+    <Services project={name} {members} deployed={members.length > 0 || lack ? found?.stored?.services : []} onscale={mayDeploy && !project.isRunning ? (service) => (scaled = service) : undefined} />
+    {#if members.length === 0 && !lack && projects.isLoaded && !project.isRunning}
       <Empty icon={Layers} title={found ? 'This project has no containers' : others.length > 0 ? `${name} has another owner` : `There is no project ${name} here`}>
         {#if found}<p>The cluster keeps its files, so you can deploy it again.</p>{/if}
         {#each found ? [] : [...named, ...others] as other (other.address)}

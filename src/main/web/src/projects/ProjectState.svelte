@@ -10,4 +10,5 @@
 </script>
 
 {#if project.members.length > 0 || !hasFailed}<Health members={project.members} />{/if}
+{#if problems.ofProject('replicas-missing', project)}<Badge shape="failed" tone="bad" text="lacks replicas" />{/if}
 {#if hasFailed}<Badge shape="failed" tone="bad" text="deploy failed" />{/if}

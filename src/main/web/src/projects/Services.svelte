@@ -7,6 +7,7 @@
   import { stats } from '../data/stats.svelte';
   import ContainerMenu from '../list/ContainerMenu.svelte';
   import { screenOf } from '../list/links';
+  import Badge from '../shared/Badge.svelte';
   import { clock } from '../shared/clock.svelte';
   import { ago } from '../shared/format';
   import Health from '../shared/Health.svelte';
@@ -17,11 +18,11 @@
   import Ports from './Ports.svelte';
   import { serviceOf } from './projects.svelte';
 
-  let { project, members, onscale }: { project: string; members: Container[]; onscale?: (service: string) => void } = $props();
+  let { project, members, deployed = [], onscale }: { project: string; members: Container[]; deployed?: string[]; onscale?: (service: string) => void } = $props();
 
   const MOST_SHOWN = 20;
 
-  const services = $derived([...new Set(members.map(serviceOf))].sort().map((name) => ({ name, replicas: members.filter((each) => serviceOf(each) === name) })));
+  const services = $derived([...new Set([...members.map(serviceOf), ...deployed])].sort().map((name) => ({ name, replicas: members.filter((each) => serviceOf(each) === name) })));
 
   $effect(() => stats.watch());
 
@@ -32,11 +33,11 @@
   <section class="panel" aria-label="Service {name}">
     <div class="bar">
       <h2>{name}</h2>
-      <Health members={replicas} />
+      {#if replicas.length > 0}<Health members={replicas} />{:else}<Badge shape="off" tone="off" text="no container" />{/if}
       <span class="mono soft">{[...new Set(replicas.map(({ image }) => image))].join(', ')}</span>
       <span class="bar push">
         {#if onscale}<button aria-label="Scale {name}" onclick={() => onscale(name)}>Scale …</button>{/if}
-        {#if node.may('logs')}<IconButton icon={ScrollText} label="Logs of {name}" href="/ui/logs?q={encodeURIComponent(`project:${project} ${replicas.length > 1 ? `${project}-${name}-` : replicas[0]!.name}`)}" />{/if}
+        {#if node.may('logs') && replicas.length > 0}<IconButton icon={ScrollText} label="Logs of {name}" href="/ui/logs?q={encodeURIComponent(`project:${project} ${replicas.length > 1 ? `${project}-${name}-` : replicas[0]!.name}`)}" />{/if}
       </span>
     </div>
     <ul>

@@ -34,6 +34,8 @@ export interface Stored {
   /** Empty for a project that only has containers. */
   changed: string;
   by: string;
+  /** Those of the last deploy. A node of the release does not send them. */
+  services?: string[];
   backup?: Backup;
 }
 

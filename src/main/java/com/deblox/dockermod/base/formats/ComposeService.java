@@ -48,6 +48,13 @@ public record ComposeService(String name, JsonNode json) {
 			.clamp(this.json.path("scale").asLong(this.json.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
 	}
 
+	/** Whether it has a restart policy, and that takes an exit with 0 for its end. */
+	public boolean mayEnd() {
+		return this.json.at("/deploy/restart_policy/condition")
+			.asString(this.json.path("restart").asString(""))
+			.matches("no|none|on-failure.*");
+	}
+
 	/** Returns the entries of its {@code volumes}, without configs and secrets. */
 	public Stream<ComposeMount> mounts() {
 		return this.json.path("volumes").valueStream().map(ComposeMount::new);

@@ -88,7 +88,8 @@ final class ReplicaTable {
 		}
 	}
 
-	void print(Instant now, LinePrinter out) {
+	/** Prints the containers, and then the deployed services that have none. */
+	void print(List<String> services, Instant now, LinePrinter out) {
 		Table table = new Table("SERVICE", "CONTAINER", "NODE", "STATE", "CPU", "MEMORY", "IMAGE", "CREATED", "PORTS");
 		for (JsonNode one : this.containers) {
 			JsonNode load = this.loads.get(IndexedContainers.reference(one));
@@ -99,6 +100,11 @@ final class ReplicaTable {
 					(load != null) ? TextFormat.memory(load.path("memory").asLong(0)) : none, text(one, "image"),
 					TextFormat.ago(one.path("created"), now), row.isMissingNode() ? none : DaemonRows.ports(row));
 		}
+		services.stream()
+			.filter((service) -> this.containers.stream()
+				.noneMatch((one) -> text(one.path("labels"), Labels.SERVICE).equals(service)))
+			.forEach((service) -> table.row(service, Listing.NONE, Listing.NONE, "no container", Listing.NONE,
+					Listing.NONE, Listing.NONE, Listing.NONE, Listing.NONE));
 		table.print(out);
 	}
 

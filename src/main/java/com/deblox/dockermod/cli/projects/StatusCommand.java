@@ -72,7 +72,8 @@ public final class StatusCommand implements Callable<Integer> {
 		this.parent.out().printNow("");
 		ReplicaTable replicas = new ReplicaTable(containers, index.path("nodes"));
 		replicas.measure(this.parent.node());
-		replicas.print(this.parent.environment().clock().instant(), this.parent.out());
+		replicas.print(listed.stream().flatMap((one) -> CliJson.texts(one, "services").stream()).distinct().toList(),
+				this.parent.environment().clock().instant(), this.parent.out());
 		listed.forEach(facts::printRuns);
 		facts.printDomains();
 		facts.printVolumes();

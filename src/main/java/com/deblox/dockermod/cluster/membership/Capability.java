@@ -18,7 +18,10 @@ import com.hazelcast.config.MemberAttributeConfig;
 public enum Capability {
 
 	/** The check of a branch takes the objections to accept. */
-	GIT_ACCEPT;
+	GIT_ACCEPT,
+
+	/** It notes the replicas of deployed projects that somebody stops or removes. */
+	ENDED_REPLICAS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

@@ -142,7 +142,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	void endAutomation(ProjectId project, RequestContext context, RunOutput progress) {
 		this.changes.begins(new ProjectChanges.Change(project, ProjectChanges.Kind.REMOVAL, context.caller(),
 				context.caller().name(), ""), progress::print);
-		this.history.endSchedules(project);
+		this.history.noteRemoval(project);
 	}
 
 	void checkInstalled() {

@@ -153,10 +153,8 @@ public final class ProjectCatalog {
 	public Map<String, Integer> lastDeployed(ProjectId project) {
 		Map<String, Integer> services = new TreeMap<>();
 		this.history.of(project).stream().findFirst().ifPresent((last) -> {
-			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
-				.forEach((name) -> services.put(name, 0));
-			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
-			last.tasks().forEach(services::remove);
+			last.services().forEach((name) -> services.put(name, 0));
+			last.described().services().forEach((name, service) -> services.replace(name, service.volumes().size()));
 		});
 		return services;
 	}

@@ -13,11 +13,12 @@ import com.deblox.dockermod.core.projects.RecordsHome;
 import com.deblox.dockermod.core.projects.StoredProjects;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the projects for a client. */
-record ProjectList(RecordsHome homes, ProjectPlaces places) {
+record ProjectList(RecordsHome homes, ProjectPlaces places, DeployHistory history) {
 
 	/**
 	 * Lists those of a client and its groups, the newest first. Only an administrator's
@@ -46,11 +47,15 @@ record ProjectList(RecordsHome homes, ProjectPlaces places) {
 				? Stream.of(project.owner()) : this.places.owners(project, caller);
 		return new Listed(project.name(), project.owner(), project.node(),
 				(files != null) ? files.changed().toString() : "", (files != null) ? files.by() : "",
-				entry.isDeployed(), entry.jobs(),
+				entry.isDeployed(), entry.jobs(), servicesOf(project),
 				owners.flatMap(
 						(owner) -> Stream.ofNullable(backups.of(new ProjectId(project.name(), owner, project.node()))))
 					.findFirst()
 					.orElse(null));
+	}
+
+	private List<String> servicesOf(ProjectId project) {
+		return this.history.of(project).stream().limit(1).flatMap((last) -> last.services().stream()).toList();
 	}
 
 	/** The response. */
@@ -64,9 +69,11 @@ record ProjectList(RecordsHome homes, ProjectPlaces places) {
 	 * @param changed the time at which somebody last applied its files, or an empty
 	 * string
 	 * @param by the name of this user
+	 * @param services those of its last deploy, without the tasks
 	 */
 	record Listed(String name, String owner, String dockerInstance, String changed, String by, boolean deployed,
-			List<String> jobs, @JsonInclude(JsonInclude.Include.NON_NULL) LastBackups.@Nullable Last backup) {
+			List<String> jobs, List<String> services,
+			@JsonInclude(JsonInclude.Include.NON_NULL) LastBackups.@Nullable Last backup) {
 	}
 
 }

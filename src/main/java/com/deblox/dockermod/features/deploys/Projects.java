@@ -104,7 +104,7 @@ public final class Projects implements Secrets.Deployments {
 
 	ProjectList.Answer list(boolean all, LastBackups backups, RequestContext context) {
 		this.targets.checkUse(context);
-		return new ProjectList(this.homes, this.places).of(all, backups, context.caller());
+		return new ProjectList(this.homes, this.places, this.history).of(all, backups, context.caller());
 	}
 
 	@Override

@@ -7,9 +7,9 @@
  * file is overwritten.
  * <p>
  * Each folder uses only those before it: extensions, runs, history, containers, request,
- * plan, files, checks, journal, rollout, settlement, purge, oneoffs. This package joins
- * them, and holds the project meanwhile. {@code Projects} sends a request to the node
- * that does the work, whose {@code ComposeFilter} takes it.
+ * plan, files, checks, journal, rollout, settlement, purge, oneoffs, replicas. This
+ * package joins them, and holds the project meanwhile. {@code Projects} sends a request
+ * to the node that does the work, whose {@code ComposeFilter} takes it.
  */
 @ApplicationModule(id = "deploys",
 		allowedDependencies = { "bytes", "capacity", "client", "compose", "engine", "findings", "formats", "index",

@@ -57,7 +57,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD, Kind.JOB_FAILED, Kind.RESTORE_FAILED, Kind.DATA_LOST,
 			Kind.SERVICE_LOST, Kind.DATA_SET_ASIDE, Kind.DUPLICATE_REPLICA, Kind.BACKUP_AT_RISK, Kind.PROJECT_SPLIT,
-			Kind.SHARED_FOLDER, Kind.GIT_FAILED, Kind.UNSAFE_PROJECT);
+			Kind.SHARED_FOLDER, Kind.GIT_FAILED, Kind.UNSAFE_PROJECT, Kind.REPLICAS_MISSING);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -133,7 +133,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case SHARED_FOLDER -> "folder/" + this.owner + "/" + this.name;
 			case RESTORE_FAILED -> "restore/" + this.owner + "/" + this.name;
 			case DATA_LOST, SERVICE_LOST, PROJECT_SPLIT, DATA_SET_ASIDE, DUPLICATE_REPLICA, REPLACED_HOST,
-					BACKUP_HOST_LOST, GIT_FAILED, UNSAFE_PROJECT ->
+					BACKUP_HOST_LOST, GIT_FAILED, UNSAFE_PROJECT, REPLICAS_MISSING ->
 				this.kind.label() + "/" + this.owner + "/" + this.name;
 			case TOKEN_EXPIRING -> "token/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
@@ -196,7 +196,8 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null, project(), site());
 	}
 
-	private @Nullable String site() {
+	/** Returns the address of its site, or {@code null}. */
+	public @Nullable String site() {
 		return (OF_DOMAINS.contains(this.kind) && this.kind != Kind.INGRESS_FAILING) ? this.name : null;
 	}
 
@@ -204,7 +205,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	 * The format between nodes has only the name. That of a project can end with its
 	 * host, and a volume's begins with its kind.
 	 */
-	private @Nullable String project() {
+	@Nullable String project() {
 		return (OF_PROJECTS.contains(this.kind) && this.kind != Kind.CHANGE_UNFINISHED
 				&& this.name.matches("\\S+( on \\S+)?")) ? this.name.split(" ", 2)[0] : null;
 	}
@@ -231,11 +232,11 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
 		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
 		CHANGE_UNFINISHED("has a change that cannot end"), INGRESS_FAILING("fails as an ingress host"),
-		DOMAIN_UNREACHABLE("misses requests"), SITE_FAILING("fails its visitors"),
-		STALE_PROXY("sends requests to old addresses"), CERTIFICATE_NEEDED("needs a certificate"),
-		RESTART_LOOP("restarts again and again"), OUT_OF_MEMORY("runs out of memory again and again"),
-		UNHEALTHY("is unhealthy"), START_FAILED("could not start"), FAILED("has failed"),
-		UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy"),
+		REPLICAS_MISSING("lacks replicas of its last deploy"), DOMAIN_UNREACHABLE("misses requests"),
+		SITE_FAILING("fails its visitors"), STALE_PROXY("sends requests to old addresses"),
+		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"),
+		OUT_OF_MEMORY("runs out of memory again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
+		FAILED("has failed"), UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy"),
 		GIT_FAILED("does not get the commits of its branch"), BACKUP_FAILED("has a failed backup"),
 		BACKUP_OVERDUE("has no recent backup"), RESTORE_FAILED("has a backup that could not be restored"),
 		DATA_SET_ASIDE("has its former data on a host that has returned"),

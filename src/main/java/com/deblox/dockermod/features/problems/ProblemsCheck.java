@@ -50,7 +50,7 @@ public final class ProblemsCheck implements Check {
 	private static boolean isLeftToItsOwner(Problem problem) {
 		return problem.owner() != null && (problem.isOfContainer() || problem.kind() == Kind.DEPLOY_FAILED
 				|| problem.kind() == Kind.SITE_FAILING || problem.kind() == Kind.NOT_SPREAD
-				|| problem.kind() == Kind.UNSAFE_PROJECT);
+				|| problem.kind() == Kind.UNSAFE_PROJECT || problem.kind() == Kind.REPLICAS_MISSING);
 	}
 
 	/** People pass this report on, so it has no output, which can hold secrets. */

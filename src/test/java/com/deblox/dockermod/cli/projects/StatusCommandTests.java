@@ -24,7 +24,8 @@ class StatusCommandTests {
 		.json("/containers/json", "[]")
 
 		.json("/cluster/stats", "{\"containerId\": \"c1\", \"dockerInstance\": \"a\", \"cpu\": 12.3, \"memory\": 1}")
-		.json("/cluster/projects", "{\"projects\": [{\"name\": \"shop\", \"dockerInstance\": \"a\"}], \"ofUsers\": []}")
+		.json("/cluster/projects",
+				"{\"projects\": [{\"name\": \"shop\", \"dockerInstance\": \"a\", \"services\": [\"worker\"]}], \"ofUsers\": []}")
 		.json("/cluster/projects/shop/deploys",
 				"""
 						{"deploys": [{"number": 3, "failed": true, "error": "no"}, {"number": 2, "by": "ann", "commit": "abc"}]}""")
@@ -56,8 +57,8 @@ class StatusCommandTests {
 		assertThat(result.out())
 			.containsSubsequence("Deploy:  2", "by ann, commit abc", "Failed:  3",
 					"Branch:  main of u, checked never: paused", "Backup:  none", "running (unhealthy)", "12%",
-					"host lost", "2030-01-01T03:00:00Z", "shop-report-run-1", "failed: it ran out of memory",
-					"shop.test", "9 requests, 1 failed", "shop_data", "Its check fails")
+					"host lost", "worker", "no container", "2030-01-01T03:00:00Z", "shop-report-run-1",
+					"failed: it ran out of memory", "shop.test", "9 requests, 1 failed", "shop_data", "Its check fails")
 			.doesNotContain("other");
 		assertThat(result.status()).isZero();
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));

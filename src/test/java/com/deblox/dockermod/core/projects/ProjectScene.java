@@ -96,6 +96,10 @@ public final class ProjectScene implements StoredProjects {
 				0, labels, 1, List.of(), List.of(files)));
 	}
 
+	public void container(ContainerEntry container) {
+		this.containers.put(container.id(), container);
+	}
+
 	public void removeContainer(String id) {
 		this.containers.remove(id);
 	}

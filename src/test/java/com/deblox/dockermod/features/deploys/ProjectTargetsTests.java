@@ -105,11 +105,11 @@ class ProjectTargetsTests {
 		given(backups.of(OF_ANN)).willReturn(last);
 		ProjectList list = new ProjectList(
 				new RecordsHome(this.scene.directory, this.scene, this.scene.index, mock(), this.scene.nodes),
-				this.places);
+				this.places, mock());
 		ProjectList.Answer all = list.of(true, backups, Caller.TOKEN);
 		assertThat(all.projects()).map(ProjectList.Listed::dockerInstance).containsExactly("c");
 		assertThat(all.ofUsers()).containsExactly(new ProjectList.Listed("shop", "ann", "b", "1970-01-01T00:00:00Z",
-				"ann", true, List.of("report"), last));
+				"ann", true, List.of("report"), List.of(), last));
 		assertThat(list.of(true, backups, Caller.ofOwner("bob"))).isEqualTo(new ProjectList.Answer(List.of(), null));
 		assertThat(list.of(false, backups, Caller.ofOwner("ann")).projects()).isEqualTo(all.ofUsers());
 	}

@@ -187,7 +187,7 @@ public final class RecordsScene {
 	}
 
 	public void endSchedules() {
-		this.history.endSchedules(at("a"));
+		this.history.noteRemoval(at("a"));
 	}
 
 	public ProjectCatalog catalogOn(String node) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys.history;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,6 +107,16 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 	public Deploy with(@Nullable Journal journal) {
 		return copy((next) -> next.journal = journal);
+	}
+
+	/** Returns the names of its services, without the tasks, sorted. */
+	public List<String> services() {
+		return Stream.of(this.images.keySet(), this.waiting, described().services().keySet())
+			.flatMap(Collection::stream)
+			.filter((name) -> !this.tasks.contains(name))
+			.distinct()
+			.sorted()
+			.toList();
 	}
 
 	/** Returns the node that has run this deploy, while it has a journal. */

@@ -69,12 +69,15 @@ public final class DeployHistory {
 		return of(project).stream().findFirst().map(Deploy::schedules).map(Schedule::active).orElse(Map.of());
 	}
 
-	/** Ends the schedules of a project until its next deploy. */
-	public void endSchedules(ProjectId project) {
-		of(project).stream()
-			.limit(1)
-			.filter((last) -> !Schedule.active(last.schedules()).isEmpty())
-			.forEach((last) -> put(last.withSchedules(Schedule.ended(last.schedules()))));
+	/** Until its next deploy, a project has no schedules, and needs no replicas. */
+	public void noteRemoval(ProjectId project) {
+		of(project).stream().findFirst().ifPresent((last) -> {
+			Deploy removed = last.withSchedules(Schedule.ended(last.schedules()));
+			removed = (last.report() != null) ? removed.withReport(last.described().removed()) : removed;
+			if (!removed.equals(last)) {
+				put(removed);
+			}
+		});
 	}
 
 	/** Finds a successful deploy. */

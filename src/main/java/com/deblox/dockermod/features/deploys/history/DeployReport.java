@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys.history;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.projectfiles.Findings;
@@ -67,6 +68,13 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 				this.failure, this.pulled, this.findings, this.notes);
 	}
 
+	/** Expects no replica any more. */
+	DeployReport removed() {
+		Map<String, Service> services = new TreeMap<>(this.services);
+		services.replaceAll((name, service) -> service.with(null));
+		return ended(services, this.replaced);
+	}
+
 	/** Returns the volumes that the replicas had without a name in the files. */
 	public Stream<String> anonymousVolumes() {
 		return this.services.values()
@@ -128,8 +136,23 @@ public record DeployReport(String commit, @JsonInclude(JsonInclude.Include.NON_N
 	 * @param settings a digest of each setting, as the plan names them
 	 * @param volumes the anonymous volumes, by the number of the replica and by their
 	 * paths
+	 * @param replicas {@code null} if nothing is expected of it, as in the first reports
 	 */
-	public record Service(String hash, Map<String, String> settings, Map<String, Map<String, String>> volumes) {
+	public record Service(String hash, Map<String, String> settings, Map<String, Map<String, String>> volumes,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Replicas replicas) {
+
+		public Service with(@Nullable Replicas replicas) {
+			return new Service(this.hash, this.settings, this.volumes, replicas);
+		}
+
+	}
+
+	/**
+	 * What should run of a service until the next deploy.
+	 *
+	 * @param mayEnd whether its file says that an exit with 0 is the end of its work
+	 */
+	public record Replicas(int count, boolean mayEnd) {
 	}
 
 	/**

@@ -12,9 +12,11 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.Transcript;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.projects.ProjectId;
 import com.deblox.dockermod.features.deploys.checks.PresentDangers;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
@@ -132,7 +134,8 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.keySet()
 			.stream()
 			.filter((name) -> (now.containsKey(name) || run.model().service(name).replicas() == 0) && !run.skips(name))
-			.collect(Collectors.toMap(Function.identity(), changes::describe, (one, same) -> one, TreeMap::new));
+			.collect(Collectors.toMap(Function.identity(),
+					(name) -> changes.describe(name).with(expect(run, name, now)), (one, same) -> one, TreeMap::new));
 		Deploy last = run.request().isRestart() ? this.history.find(run.project(), running.rollbackTo()).orElse(null)
 				: null;
 		if (last != null) {
@@ -161,6 +164,18 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.succeeded(used, findOverlapping(run, now), waiting, versions)
 			.withSchedules(Schedule.allOf(run.model(), this.history.schedules(run.project()), this.history.now()))
 			.withTasks(List.copyOf(run.model().tasks().keySet()), TaskMount.allOf(run.model()));
+	}
+
+	/** Expects nothing of a service that has done its work by the end of the deploy. */
+	private static DeployReport.@Nullable Replicas expect(DeployRun run, String name,
+			Map<String, List<ContainerSummary>> now) {
+		ComposeService service = run.model().service(name);
+		boolean isOver = now.getOrDefault(name, List.of())
+			.stream()
+			.filter((row) -> !TemporaryName.isRetired(row.name()))
+			.allMatch((row) -> row.statusText().startsWith("Exited (0)"));
+		return (isOver || service.replicas() == 0 || run.isInitService(name) || run.leavesStopped(name)) ? null
+				: new DeployReport.Replicas((int) service.replicas(), service.mayEnd());
 	}
 
 	/**

@@ -50,7 +50,7 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 	public DeployReport.Service describe(String name) {
 		return new DeployReport.Service(
 				replicas(name).map((row) -> row.label(Labels.CONFIG_HASH)).findFirst().orElse(""), settings(name),
-				AnonymousVolumes.of(this.goal.model().service(name), replicas(name)));
+				AnonymousVolumes.of(this.goal.model().service(name), replicas(name)), null);
 	}
 
 	private Stream<ContainerSummary> replicas(String name) {
