@@ -118,7 +118,8 @@ public final class DomainsCommand implements Runnable {
 
 	@Command(
 			description = "Lists the latest requests for a domain from all ingress hosts. The exit status is 4 if those of a host are missing.")
-	int logs(@Parameters(paramLabel = "DOMAIN", description = "The domain, without a path") String domain,
+	int logs(@Parameters(paramLabel = "DOMAIN",
+			description = "The domain without a path, a wildcard, or a name that a wildcard serves") String domain,
 			@Option(names = { "-n", "--tail" }, paramLabel = "COUNT", defaultValue = "100",
 					description = "The number of requests; 100 by default") int tail,
 			@Option(names = "--errors", description = "List only those with a status from 500 up") boolean errors,
@@ -137,15 +138,15 @@ public final class DomainsCommand implements Runnable {
 			Table table = new Table("TIME", "INGRESS", "VISITOR", "STATUS", "DURATION", "REPLICA", "RETRIES",
 					"REQUEST");
 			answer.path("requests")
-				.forEach(
-						(request) -> table.row(CliJson.text(request, "time").replaceFirst("\\.\\d+", ""),
-								CliJson.text(request, "ingress"), CliJson.text(request, "visitor"),
-								(request.path("status").asInt(0) == 0) ? Listing.NONE : CliJson.text(request, "status"),
-								Math.round(request.path("seconds").asDouble(0) * 1000) + "ms",
-								CliJson.text(request, "replica").isEmpty() ? Listing.NONE
-										: CliJson.text(request, "replica"),
-								CliJson.text(request, "retries"),
-								CliJson.text(request, "method") + " " + CliJson.text(request, "path")));
+				.forEach((request) -> table.row(CliJson.text(request, "time").replaceFirst("\\.\\d+", ""),
+						CliJson.text(request, "ingress"), CliJson.text(request, "visitor"),
+						(request.path("status").asInt(0) == 0) ? Listing.NONE : CliJson.text(request, "status"),
+						Math.round(request.path("seconds").asDouble(0) * 1000) + "ms",
+						CliJson.text(request, "replica").isEmpty() ? Listing.NONE : CliJson.text(request, "replica"),
+						CliJson.text(request, "retries"),
+						CliJson.text(request, "method") + " "
+								+ (domain.startsWith("*") ? CliJson.text(request, "host") : "")
+								+ CliJson.text(request, "path")));
 			table.print(this.parent.out());
 		}
 		CliJson.texts(answer, "missing").forEach(this.parent.err()::printNow);

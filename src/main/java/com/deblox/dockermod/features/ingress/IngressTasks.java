@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -160,8 +161,11 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		LocalReplicas.Snapshot host = this.parts.local().snapshot();
 		if (host != null && this.parts.host().isServing()) {
 			List<Site> sites = this.parts.sites().with(host.replicas());
+			Map<String, Site> named = sites.stream().collect(Collectors.toMap(Site::name, Function.identity()));
 			this.parts.log()
-				.follow(sites.stream().collect(Collectors.toMap(Site::name, (site) -> site.address().toString())),
+				.follow(named.entrySet()
+					.stream()
+					.collect(Collectors.toMap(Map.Entry::getKey, (site) -> site.getValue().address().toString())),
 						sites.stream()
 							.flatMap((site) -> site.replicas().stream())
 							.filter((replica) -> replica.isInOverlay()
@@ -171,10 +175,11 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 			this.parts.collector().collect((line) -> this.parts.log().add(line, trusted::visitorIn));
 			this.parts.problems()
 				.report(Problem.Kind.SITE_FAILING,
-						sites.stream()
+						named.entrySet()
+							.stream()
 							.flatMap((site) -> this.parts.log()
-								.outage(site.name())
-								.map((outage) -> DomainProblems.describe(site, outage, this.self))
+								.outage(site.getKey())
+								.map((outage) -> DomainProblems.describe(site.getValue(), outage, this.self))
 								.stream())
 							.toList());
 		}

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.features.ingress.requests.LoggedRequest;
 import com.deblox.dockermod.features.ingress.sites.Site;
+import com.deblox.dockermod.features.ingress.sites.SiteAddress;
 import com.deblox.dockermod.features.ingress.store.IngressStore;
 import com.deblox.dockermod.features.ingress.store.Sites;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -52,14 +54,19 @@ class RequestsController {
 			@RequestParam(defaultValue = "false") boolean errors, HttpServletRequest request) {
 		this.rights.checkUse(ObservedRequests.context(request), "read the requests of a site");
 		BadRequests.checkRange("tail", tail, AccessLog.ROOM);
-		List<String> names = visibleSites(request).filter((site) -> site.address().domain().equalsIgnoreCase(name))
+		String domain = name.toLowerCase(Locale.ROOT);
+		// a wildcard also gets the paths that the sites of the name itself leave
+		List<String> domains = SiteAddress.isDomainOrWildcard(domain)
+				? List.of(domain, SiteAddress.wildcardOver(domain)) : List.of();
+		List<String> names = visibleSites(request).filter((site) -> domains.contains(site.address().domain()))
 			.map(Site::name)
 			.toList();
 		if (names.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null,
 					"No container has the domain " + BadRequests.shown(name) + ": 'dockermod domains' lists them");
 		}
-		List<NodeResponse> responses = ask(new AccessLog.Query(names, tail, errors));
+		List<NodeResponse> responses = ask(
+				new AccessLog.Query(names, tail, errors, domain.startsWith("*") ? null : domain));
 		return new Requests(
 				LoggedRequest.latest(excerptsIn(responses).flatMap((each) -> each.requests().stream()), tail),
 				failuresIn(responses));
@@ -69,7 +76,7 @@ class RequestsController {
 	LastHour traffic(HttpServletRequest request) {
 		List<Site> visible = visibleSites(request).toList();
 		List<NodeResponse> responses = visible.isEmpty() ? List.of()
-				: ask(new AccessLog.Query(visible.stream().map(Site::name).toList(), 0, false));
+				: ask(new AccessLog.Query(visible.stream().map(Site::name).toList(), 0, false, null));
 		Map<String, AccessLog.Totals> totals = new TreeMap<>();
 		excerptsIn(responses).forEach((excerpt) -> visible.forEach((site) -> totals.merge(site.address().toString(),
 				excerpt.totals().getOrDefault(site.name(), AccessLog.Totals.NONE), AccessLog.Totals::plus)));

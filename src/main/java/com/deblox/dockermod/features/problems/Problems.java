@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ProjectName;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -103,6 +104,15 @@ public final class Problems {
 					String.format(Locale.ROOT, "%.1f of %.1f GiB are free", disk.free() / GIGABYTE,
 							disk.total() / GIGABYTE) + (disk.usage().isEmpty() ? "" : ". " + disk.usage())));
 		}
+	}
+
+	/** Whether a problem is of a host, or of a project or a site with a part on it. */
+	boolean dependsOn(Problem problem, NodeName host) {
+		String project = problem.isOfContainer() ? projectOf(problem) : problem.project();
+		return problem.node().equals(host) || this.others.dependsOn(problem, host)
+				|| (project != null && this.index.byProject(ProjectName.of(problem.owner(), project).key())
+					.stream()
+					.anyMatch((container) -> container.node().equals(host)));
 	}
 
 	int count() {

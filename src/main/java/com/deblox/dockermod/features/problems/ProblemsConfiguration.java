@@ -72,7 +72,15 @@ class ProblemsConfiguration {
 
 			@Override
 			public String explainLoss(NodeName node) {
-				return sources.stream().map((source) -> source.explainLoss(node)).collect(Collectors.joining());
+				return sources.stream()
+					.map((source) -> source.explainLoss(node))
+					.filter((text) -> !text.isEmpty())
+					.collect(Collectors.joining(", and "));
+			}
+
+			@Override
+			public boolean dependsOn(Problem problem, NodeName host) {
+				return sources.stream().anyMatch((source) -> source.dependsOn(problem, host));
 			}
 
 		}, clock);

@@ -56,6 +56,8 @@ final class WebhookTrigger implements Runnable {
 
 	private final Flapping flapping;
 
+	private final Consequences consequences;
+
 	private final IMap<String, Boolean> claims;
 
 	private final Webhook webhook;
@@ -81,6 +83,7 @@ final class WebhookTrigger implements Runnable {
 		this.told = state.told();
 		this.flapping = state.flapping();
 		this.claims = state.claims();
+		this.consequences = new Consequences(problems, state.claims());
 		this.webhook = webhook;
 		this.check = check;
 		this.clock = clock;
@@ -159,7 +162,9 @@ final class WebhookTrigger implements Runnable {
 			.toList();
 		Map<String, Long> before = Map.copyOf(this.noticed);
 		this.noticed.clear();
-		List<Problem> announced = confirmed(begun, true, before);
+		List<Problem> lasted = confirmed(begun, true, before);
+		// Alertmanager has rules of its own for consequences
+		List<Problem> announced = needsRepeats() ? lasted : this.consequences.without(lasted, present.values(), now());
 		Set<String> flaps = announced.stream()
 			.map(Problem::key)
 			.filter((key) -> this.flapping.begins(key, now()))

@@ -2,7 +2,10 @@ package com.deblox.dockermod.features.ingress;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabChat;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +53,37 @@ class OutagesLabTests extends AbstractIngressLabTests {
 		lab.run("restart", "node3");
 		await(90)
 			.untilAsserted(() -> assertThat(run("ingress")).containsPattern("node3 +serving").doesNotContain("third"));
+	}
+
+	@Test
+	void requestsOfAWildcardAreFoundByEachOfItsNames() {
+		run("ingress", "add", "node1");
+		serve("web", "node1", "*.tenants.test", "--expose 80");
+		Stream.of("ada", "bob").forEach((name) -> await(60).untilAsserted(() -> {
+			Lab.execute(List.of("curl", "-sk", "--noproxy", "*", "--connect-to", "::" + node1.address() + ":",
+					"http://" + name + ".tenants.test/of-" + name));
+			assertThat(run("domains", "logs", "*.tenants.test")).contains("GET " + name + ".tenants.test/of-" + name);
+		}));
+		assertThat(run("domains", "logs", "ada.tenants.test")).contains("GET /of-ada").doesNotContain("of-bob");
+	}
+
+	@Test
+	void deadHostWithASiteIsOneMessage() {
+		run("ingress", "add", "node1", "node2");
+		OverlayLab.docker("network create --label " + OverlayLab.LABEL + " sites");
+		serve("web", "node3", this.shop, "--expose 80 --network sites");
+		visitor().await(node1, this.shop, "/", "page of web");
+		try (LabChat chat = new LabChat()) {
+			breaks("kill-host", "node3");
+			await(120).untilAsserted(() -> assertThat(problems()).contains("domain-unreachable"));
+			// a later problem shows that the earlier ones have had their turn
+			lab.docker("node1", "run", "-d", "--name", "broken", "busybox", "false");
+			await(60).untilAsserted(() -> assertThat(chat.calls()).anyMatch((call) -> call.contains("broken")));
+			assertThat(chat.calls()).filteredOn((call) -> call.contains("node3") || call.contains(this.shop))
+				.singleElement()
+				.asString()
+				.contains("node3 is lost: it has the only replicas of " + this.shop);
+		}
 	}
 
 	@Test

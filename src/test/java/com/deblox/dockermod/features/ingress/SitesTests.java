@@ -183,6 +183,14 @@ class SitesTests extends AbstractSitesTests {
 	}
 
 	@Test
+	void ingressHostThatIsNoNodeIsAProblemUntilItIsRemoved() {
+		this.store.addHosts(List.of(new NodeName("gone")), null);
+		assertThat(problems()).contains("it is no node of the cluster", "'dockermod ingress remove gone'");
+		this.store.removeHost(new NodeName("gone"));
+		assertThat(problems()).isEmpty();
+	}
+
+	@Test
 	void exactCertificateComesBeforeANewerWildcardUntilItEnds() {
 		SiteCertificate exact = IngressBeans.certificate(SiteCertificate.OWN, SHOP, this.clock.instant());
 		this.store.putOwn(SHOP, exact);

@@ -140,6 +140,31 @@ class WebhookTests {
 	}
 
 	@Test
+	void lostHostIsOneMessageUnlessItsConsequencesOutlastIt() {
+		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
+			Problems problems = mock(Problems.class);
+			IMap<String, Boolean> claims = state(node).claims();
+			WebhookTrigger trigger = trigger(node, problems, WebhookFormat.JSON);
+			Problem lost = Problem.of(Kind.NODE_LOST, new NodeName("node2"), this.clock.instant(), "");
+			Problem site = Problem.of(Kind.DOMAIN_UNREACHABLE, SELF, "shop.test", "", this.clock.instant(), "", "");
+			Problem other = Problem.of(Kind.JOB_FAILED, SELF, "blog", "", this.clock.instant(), "", "");
+			given(problems.dependsOn(site, lost.node())).willReturn(true);
+			given(problems.all()).willReturn(List.of(lost, site, other));
+			trigger.run();
+			assertThat(after(5, trigger))
+				.containsExactly("Problem: node2 is lost\nProblem: blog has a scheduled job that has not succeeded");
+
+			claims.delete("call");
+			given(problems.all()).willReturn(List.of(site, other));
+			WebhookTrigger ofReturned = trigger(node, problems, WebhookFormat.JSON);
+			ofReturned.run();
+			assertThat(after(15, ofReturned)).containsExactly("Ended: node2 is lost");
+			claims.clear();
+			assertThat(after(100, ofReturned)).containsExactly("Problem: shop.test misses requests");
+		}
+	}
+
+	@Test
 	void seriousProblemIsRepeatedOnceADayByOneNode() {
 		try (TestNode node = TestNode.start("node1", null, new ProblemsConfiguration().problemsOnTheWire())) {
 			Problems problems = mock(Problems.class);

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The rules that must hold after each step. A lost row breaks them at once. For all else,
  * the cluster gets time to settle.
  */
-record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageReader visitor, DueRuns runs) {
+record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageReader visitor, DueRuns runs, Chat chat) {
 
 	private static final int SETTLING_SECONDS = 150;
 
@@ -32,7 +32,7 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageRe
 	private static final Duration PASSING = Duration.ofSeconds(75);
 
 	private static final Set<String> OF_OUTAGES = Set.of("node-lost", "node-stopped", "data-lost", "service-lost",
-			"path-broken");
+			"path-broken", "replicas-missing");
 
 	/** These stay while all runs, until somebody acts or a later attempt succeeds. */
 	private static final Set<String> LASTING = Set.of("deploy-failed", "backup-failed", "restore-failed", "job-failed",
@@ -57,6 +57,18 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageRe
 		this.team.projects.forEach((project) -> project.ledger.resume(Instant.now()));
 		assertThat(this.client.servers()).as("the databases that took rows, in turn").doesNotHaveDuplicates();
 		assertThat(this.visitor.wrongPages()).as("the wrong pages").isEmpty();
+	}
+
+	/**
+	 * On a healthy day, the chat hears of no outage but that of a host that has rebooted,
+	 * and of a job that was due meanwhile.
+	 */
+	void checkSilence(Set<String> rebooted) {
+		assertThat(this.chat.announced()).as("what the chat has heard on a healthy day").allMatch((one) -> {
+			String kind = one.path("kind").asString();
+			return kind.equals("not-spread") || (rebooted.contains(one.path("dockerInstance").asString())
+					&& (kind.equals("node-stopped") || kind.equals("job-failed") || isRestartedProxy(one)));
+		});
 	}
 
 	void eventually(ThrowingRunnable rule) {
@@ -93,6 +105,8 @@ record Rules(Team team, Hosts hosts, Terminal terminal, RowWriter client, PageRe
 			assertThat(problems(node))
 				.as("%s gives no %s, with %s. The problems", project.name, rows.isPresent() ? "pages" : "rows",
 						replicas)
+				.anyMatch((one) -> explains(one, project, hasWaited));
+			assertThat(this.chat.open()).as("what the chat knows while %s is down", project.name)
 				.anyMatch((one) -> explains(one, project, hasWaited));
 		}
 		return answers;

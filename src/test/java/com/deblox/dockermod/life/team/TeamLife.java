@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,6 +37,9 @@ final class TeamLife {
 
 	private static final Pattern SET_ASIDE = Pattern.compile("the volume (node\\d/[\\w.-]+)");
 
+	private static final Set<Verb> HEALTHY = Set.of(Verb.DEPLOY, Verb.PUSH, Verb.RESTART, Verb.TASK, Verb.BACKUP,
+			Verb.PRUNE, Verb.WAIT, Verb.REBOOT);
+
 	private static final Logger logger = LoggerFactory.getLogger(TeamLife.class);
 
 	private final Hosts hosts = new Hosts();
@@ -47,6 +52,11 @@ final class TeamLife {
 
 	private volatile String lastMessage = "";
 
+	private final Set<String> rebooted = ConcurrentHashMap.newKeySet();
+
+	/** Whether all steps so far were those of a healthy day. */
+	private boolean isHealthy = true;
+
 	private int taken;
 
 	TeamLife(Terminal terminal) {
@@ -54,7 +64,7 @@ final class TeamLife {
 		this.team = new Team(this.hosts, terminal);
 		this.rules = new Rules(this.team, this.hosts, terminal,
 				new RowWriter(this.team.project("site"), this.hosts, terminal), new PageReader(this.hosts, terminal),
-				new DueRuns(this.team.project("reports")));
+				new DueRuns(this.team.project("reports")), new Chat(terminal));
 	}
 
 	/** Returns the first broken rule, with the steps up to it. */
@@ -68,7 +78,9 @@ final class TeamLife {
 		MoveLab.withRepository(this.terminal.folder(), "restic init");
 		try (RowWriter client = this.rules.client();
 				PageReader visitor = this.rules.visitor();
+				Chat chat = this.rules.chat();
 				Repositories _ = this.team.repositories) {
+			chat.connect();
 			client.start();
 			visitor.start();
 			for (Step step : steps) {
@@ -111,6 +123,10 @@ final class TeamLife {
 		putHostsBackInUse(node);
 		this.team.checkBranches(node);
 		this.rules.check(node);
+		this.isHealthy &= other == null && HEALTHY.contains(step.verb());
+		if (this.isHealthy) {
+			this.rules.checkSilence(this.rebooted);
+		}
 	}
 
 	private void takeBoth(List<Step> steps) {
@@ -154,7 +170,11 @@ final class TeamLife {
 
 	private void strike(Step step, Company company) {
 		switch (step.verb()) {
-			case REBOOT, RESET -> this.hosts.reboot(victimOf(step), step.verb() == Verb.REBOOT);
+			case REBOOT, RESET -> {
+				String host = victimOf(step);
+				this.rebooted.add(host);
+				this.hosts.reboot(host, step.verb() == Verb.REBOOT);
+			}
 			case CUT, DIE -> this.hosts.lose(victimOf(step), step.verb() == Verb.CUT);
 			case RETURN,
 					WIPE ->

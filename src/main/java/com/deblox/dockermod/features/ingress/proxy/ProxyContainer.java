@@ -226,6 +226,10 @@ public final class ProxyContainer {
 	private ObjectNode spec(String version, TrustedProxies trusted) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Image", this.image);
 		arguments(trusted).forEach(spec.putArray("Cmd")::add);
+		if (this.hasAccessLog) {
+			// no part of the version, because it is not worth a running proxy's downtime
+			spec.withArrayProperty("Cmd").add(LogCollector.KEEP_HOST);
+		}
 		spec.putObject("Labels").put(Labels.INGRESS, version);
 		// in the host's network, it sees the addresses of clients, and reaches each
 		// bridge

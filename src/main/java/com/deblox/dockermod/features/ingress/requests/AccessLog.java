@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -109,8 +110,10 @@ public final class AccessLog implements MeterBinder {
 		found.keySet().retainAll(Set.copyOf(query.sites()));
 		return new Excerpt(
 				(query.tail() <= 0) ? List.of()
-						: LoggedRequest.latest(found.values().stream().flatMap((site) -> site.requests(query.errors())),
-								query.tail()),
+						: LoggedRequest.latest(found.values()
+							.stream()
+							.flatMap((site) -> site.requests(query.errors()))
+							.filter((request) -> request.mayBeFor(query.host())), query.tail()),
 				found.entrySet()
 					.stream()
 					.collect(Collectors.toMap(Map.Entry::getKey, (site) -> site.getValue().totals())));
@@ -119,8 +122,10 @@ public final class AccessLog implements MeterBinder {
 	/**
 	 * Asks for the last requests of the sites with some names, or only for the failed
 	 * ones.
+	 *
+	 * @param host one of the names that a wildcard serves, or {@code null} for all
 	 */
-	public record Query(List<String> sites, int tail, boolean errors) {
+	public record Query(List<String> sites, int tail, boolean errors, @Nullable String host) {
 	}
 
 	/**

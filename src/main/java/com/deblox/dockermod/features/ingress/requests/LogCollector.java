@@ -46,6 +46,9 @@ public final class LogCollector implements AutoCloseable {
 			done
 			""";
 
+	/** The argument with which Traefik also logs the name that a visitor asks for. */
+	public static final String KEEP_HOST = "--accessLog.fields.names." + LoggedRequest.HOST + "=keep";
+
 	private static final Duration TIME = Duration.ofSeconds(30);
 
 	private final EngineClient daemon;

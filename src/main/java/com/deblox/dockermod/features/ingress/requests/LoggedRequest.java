@@ -2,12 +2,15 @@ package com.deblox.dockermod.features.ingress.requests;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.LogReader;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -19,12 +22,18 @@ import tools.jackson.databind.JsonNode;
  * @param replica the container that got it last, or an empty string if the proxy has
  * answered itself
  * @param retries how often the proxy could not connect, and has tried again
+ * @param host the name that the visitor has asked for, or {@code null} if the proxy does
+ * not log it
  */
 public record LoggedRequest(String time, String ingress, String visitor, String method, String path, int status,
-		double seconds, String replica, int retries) {
+		double seconds, String replica, int retries, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String host) {
 
 	static final List<String> FIELDS = List.of("StartUTC", "RouterName", "ClientHost", "RequestMethod", "RequestPath",
 			"DownstreamStatus", "Duration", "ServiceAddr", "RetryAttempts");
+
+	static final String HOST = "RequestHost";
+
+	private static final int LONGEST_NAME = 254;
 
 	private static final int LONGEST_PATH = 200;
 
@@ -41,11 +50,18 @@ public record LoggedRequest(String time, String ingress, String visitor, String 
 				cut(line.path("RequestMethod").asString(""), LONGEST_WORD),
 				cut(PARAMETERS.split(line.path("RequestPath").asString(""), 2)[0], LONGEST_PATH),
 				line.path("DownstreamStatus").asInt(0), line.path("Duration").asLong(0) / 1e9,
-				replica.apply(line.path("ServiceAddr").asString("")), line.path("RetryAttempts").asInt(0));
+				replica.apply(line.path("ServiceAddr").asString("")), line.path("RetryAttempts").asInt(0),
+				line.has(HOST) ? cut(line.path(HOST).asString("").toLowerCase(Locale.ROOT), LONGEST_NAME)
+					.replaceFirst("\\.$", "") : null);
 	}
 
 	private static String cut(String text, int length) {
 		return text.substring(0, Math.min(text.length(), length));
+	}
+
+	/** Whether the visitor can have asked for a name. {@code null} stands for any. */
+	boolean mayBeFor(@Nullable String name) {
+		return name == null || this.host == null || this.host.equals(name);
 	}
 
 	boolean hasFailed() {

@@ -101,6 +101,12 @@ public final class IngressStore {
 		return all(HOST, IngressEntry::host).map(NodeName::new).toList();
 	}
 
+	/** Returns when a host has got its role, in seconds since 1970. */
+	long hostSince(NodeName host) {
+		return TimeUnit.MILLISECONDS
+			.toSeconds(Objects.requireNonNullElse(find(HOST + host, IngressEntry::changed), 0L));
+	}
+
 	public boolean isOwnHost() {
 		return find(HOST + this.self, IngressEntry::host) != null;
 	}

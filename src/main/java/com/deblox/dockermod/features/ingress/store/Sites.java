@@ -217,7 +217,7 @@ public final class Sites {
 	}
 
 	public List<IngressProblem> problems() {
-		List<IngressProblem> problems = new ArrayList<>();
+		List<IngressProblem> problems = new ArrayList<>(findHostsWithoutNode());
 		reports().filter((report) -> isMember(report.node())).forEach((report) -> problems.addAll(report.problems()));
 		List<Replica> replicas = reports().flatMap((report) -> report.replicas().stream()).toList();
 		replicas.stream()
@@ -249,6 +249,19 @@ public final class Sites {
 			}
 		}
 		return Stream.concat(problems.stream(), this.store.orders().problems()).distinct().toList();
+	}
+
+	/** A lost node has a problem of its own, until somebody unregisters it. */
+	private List<IngressProblem> findHostsWithoutNode() {
+		return this.store.hosts()
+			.stream()
+			.filter((host) -> !isMember(host.value())
+					&& Stream.ofNullable(this.nodes.find(host)).noneMatch(Node::registered))
+			.map((host) -> new IngressProblem(Subject.HOST, host.value(), host.value(), "", this.store.hostSince(host),
+					"it is no node of the cluster, so nothing keeps its proxy running",
+					"add another host with 'dockermod ingress add NODE' if you need one, point your DNS records at it, and run 'dockermod ingress remove "
+							+ host + "'"))
+			.toList();
 	}
 
 	private static IngressProblem withoutRequests(Replica replica, IngressException obstacle) {

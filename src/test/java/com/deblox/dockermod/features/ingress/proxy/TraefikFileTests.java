@@ -187,7 +187,7 @@ class TraefikFileTests {
 		AccessLog log = new AccessLog(new NodeName("a"), Clock.systemUTC());
 		log.follow(Map.of(site, "shop.test/admin"), Map.of("127.0.0.1:" + this.applicationPort, "web"));
 		Files.readAllLines(file).forEach((line) -> log.add(line, TRUSTED::visitorIn));
-		assertThat(log.read(new AccessLog.Query(List.of(site), 100, false)).requests().toString())
+		assertThat(log.read(new AccessLog.Query(List.of(site), 100, false, null)).requests().toString())
 			.contains("visitor=192.0.2.1, method=GET, path=/admin/last, status=200", "replica=web", "status=401",
 					"status=403", "path=/admin/plain, status=301")
 			.doesNotContain("hidden");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestClock;
@@ -45,6 +46,18 @@ class AccessLogTests {
 		assertThat(this.registry.getMeters()).allMatch((meter) -> "calm.test".equals(meter.getId().getTag("site")));
 	}
 
+	@Test
+	void readForANameOfAWildcardLeavesOutTheRequestsForOtherNames() {
+		this.log.follow(Map.of("all", "*.shop.test"), Map.of());
+		Stream.of("Ada.shop.test.", "bob.shop.test")
+			.forEach((host) -> this.log.add("{\"RouterName\": \"all@file\", \"RequestHost\": \"" + host + "\"}",
+					UnaryOperator.identity()));
+		add("all", 200);
+		assertThat(this.log.read(new AccessLog.Query(List.of("all"), 10, false, "ada.shop.test")).requests())
+			.map(LoggedRequest::host)
+			.containsExactlyInAnyOrder("ada.shop.test", null);
+	}
+
 	private void add(String site, int status) {
 		this.log.add(JsonNodeFactory.instance.objectNode()
 			.put("RouterName", site + "-forwarded@file")
@@ -56,7 +69,7 @@ class AccessLogTests {
 	}
 
 	private AccessLog.Excerpt read(String site, boolean errors) {
-		return this.log.read(new AccessLog.Query(List.of(site), AccessLog.ROOM, errors));
+		return this.log.read(new AccessLog.Query(List.of(site), AccessLog.ROOM, errors, null));
 	}
 
 }

@@ -64,7 +64,7 @@ class SiteHealthTests {
 	}
 
 	private void add(String visitor, String path, int status) {
-		this.health.add(new LoggedRequest("", "a", visitor, "GET", path, status, 0, "web", 0), this.now);
+		this.health.add(new LoggedRequest("", "a", visitor, "GET", path, status, 0, "web", 0, null), this.now);
 	}
 
 }
