@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.ComposeSteps;
@@ -50,6 +51,7 @@ public final class ComposeCalls {
 	public void call(ComposeProgram.Command command, Caller caller, UnaryOperator<Engine> filter,
 			Consumer<String> lines) {
 		AtomicReference<String> last = new AtomicReference<>("Compose has failed");
+		Deadline end = Deadline.in(LIMIT);
 		ComposeSteps steps = new ComposeSteps(lines);
 		try (Workspace workspace = new Workspace();
 				Closeable _ = this.sockets.open(workspace.socket(), caller, (next) -> filter
@@ -60,9 +62,7 @@ public final class ComposeCalls {
 				steps.accept(line);
 			});
 			if (status != 0) {
-				throw new ComposeFailure(
-						(status != KILLED) ? String.valueOf(last.get()) : "Compose was killed, which happens after "
-								+ LIMIT.toMinutes() + " minutes: apply the files again to continue");
+				throw new ComposeFailure((status != KILLED) ? String.valueOf(last.get()) : explainKill(end));
 			}
 		}
 		catch (IOException ex) {
@@ -72,6 +72,14 @@ public final class ComposeCalls {
 			Thread.currentThread().interrupt();
 			throw EngineException.stopping();
 		}
+	}
+
+	private static String explainKill(Deadline end) {
+		return end.isExpired()
+				? "Compose was killed, which happens after " + LIMIT.toMinutes()
+						+ " minutes: apply the files again to continue"
+				: "Compose was killed before its time limit. The kernel does that first when a host has no memory left, "
+						+ "which 'dmesg' shows there: free some memory before you deploy again";
 	}
 
 }
