@@ -50,6 +50,8 @@ public enum FindingKind {
 
 	TAKEN_PORT(Level.CHANGE, Stake.UPTIME, "A service publishes a port that the proxy of its ingress host needs."),
 
+	TOO_FEW_CPUS(Level.CHANGE, Stake.UPTIME, "A service asks for more CPUs than its host has."),
+
 	SMALL_NETWORK(Level.CHANGE, Stake.UPTIME, "A new spread network has too few addresses."),
 
 	NO_ROLLBACK(Level.CHANGE, Stake.UPTIME, "If the deploy fails, the project's own proxy cannot return."),

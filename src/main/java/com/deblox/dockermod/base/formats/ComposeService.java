@@ -48,6 +48,11 @@ public record ComposeService(String name, JsonNode json) {
 			.clamp(this.json.path("scale").asLong(this.json.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
 	}
 
+	/** Returns the number of CPUs to which it is limited, or 0. */
+	public double cpus() {
+		return this.json.at("/deploy/resources/limits/cpus").asDouble(this.json.path("cpus").asDouble(0));
+	}
+
 	/** Whether it has a restart policy, and that takes an exit with 0 for its end. */
 	public boolean mayEnd() {
 		return this.json.at("/deploy/restart_policy/condition")

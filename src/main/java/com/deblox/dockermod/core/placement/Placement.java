@@ -309,8 +309,8 @@ public final class Placement implements MeterBinder {
 		// the state comes last: a container must not leave its files because their node
 		// is full
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
-				new PlatformFilter(order), overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
-				new ReservationFilter(order, daemons, this.reservations));
+				new PlatformFilter(order), new CpuFilter(order), overlays, new GuardFilter(order, daemons),
+				new PortFilter(order, daemons), new ReservationFilter(order, daemons, this.reservations));
 		remaining.apply(NodeStateFilter.avoiding(remaining.nodes(),
 				overlays.findCutOff(this.paths, home, this.index.containers())));
 		remaining.apply(NodeStateFilter.avoiding(remaining.nodes(), overlays.findFull(this.index.containers())));

@@ -18,7 +18,6 @@ import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.Subnet;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.provisioning.OverlayPlanner;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +102,7 @@ record SpreadNetworkCheck(ServicePlacement services, OverlayPlanner overlays, Re
 	private @Nullable String refuse(ComposeService service, NodeName host, Planned deploy) {
 		NodeName home = deploy.project().home();
 		String reason = this.services.refuse(service, deploy.model(), host);
-		boolean needsHome = usesHost(service)
+		boolean needsHome = ties().usesHost(service)
 				|| ServicePlacement.volumesOf(service, deploy.model()).anyMatch(this.services::isNewAndPlain);
 		return (reason == null && needsHome && !host.equals(home) && mayRunAtHome(service, deploy))
 				? "it needs " + home + ", the project's home" : reason;
@@ -138,7 +137,7 @@ record SpreadNetworkCheck(ServicePlacement services, OverlayPlanner overlays, Re
 				tied += planned.addresses().contains(address) ? 1 : 0;
 			}
 			else if (mayRunAtHome(service, deploy)) {
-				boolean isTied = isTied(service, deploy.model());
+				boolean isTied = ties().isTied(service, deploy.model());
 				tied += isTied ? service.replicas() : 0;
 				free += isTied ? 0 : service.replicas();
 			}
@@ -157,19 +156,8 @@ record SpreadNetworkCheck(ServicePlacement services, OverlayPlanner overlays, Re
 		return Math.min(this.nodes.up().size(), planned.slices());
 	}
 
-	private boolean isTied(ComposeService service, ComposeModel model) {
-		return usesHost(service) || ServicePlacement.volumesOf(service, model).findAny().isPresent()
-				|| ProjectNetwork.allOf(model)
-					.stream()
-					.anyMatch(
-							(other) -> service.networks().contains(other.key()) && (!other.addressOf(service).isEmpty()
-									|| (!other.asksToSpread() && this.resources.overlays(other.name()).isEmpty())));
-	}
-
-	private boolean usesHost(ComposeService service) {
-		return service.has("devices") || service.usesHostGateway()
-				|| service.publishedPorts().anyMatch((port) -> port.matches("[1-9]\\d*"))
-				|| service.mounts().anyMatch((mount) -> mount.isBind() && !this.properties.isShared(mount.source()));
+	private ServiceTies ties() {
+		return new ServiceTies(this.resources, this.properties);
 	}
 
 	private boolean mayRunAtHome(ComposeService service, Planned deploy) {

@@ -54,10 +54,16 @@ class ReservationFilterTests {
 
 	/** People limit each container to more than it uses. */
 	@ParameterizedTest
-	@ValueSource(strings = { "{\"Memory\":9000}", "{\"NanoCpus\":9000000000}", "{\"Memory\":9000,\"NanoCpus\":1}" })
+	@ValueSource(strings = { "{\"Memory\":9000}", "{\"NanoCpus\":1000000000}", "{\"Memory\":9000,\"NanoCpus\":1}" })
 	void candidatesWhenContainersHaveLimitsHasAllNodes(String host) {
 		this.cluster.dockers().forEach((docker) -> runs(docker, host, host, host));
 		assertThat(candidates(host).all()).hasSize(3);
+	}
+
+	@Test
+	void candidatesWhenNoNodeHasTheCpusSaysHowManyEachHas() {
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> candidates("{\"NanoCpus\":64500000000}"))
+			.withMessageContaining("the container asks for 64.5 CPUs, and the node has ");
 	}
 
 	@Test

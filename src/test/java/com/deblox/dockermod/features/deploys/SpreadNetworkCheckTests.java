@@ -96,6 +96,21 @@ class SpreadNetworkCheckTests {
 				JsonMapper.shared().readValue(text.replace('\'', '"'), ObjectNode.class));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			value = { "'cpus': 64 | \\(a has \\d+, b has \\d+, c has \\d+\\)", "'cpus': 64, DATA | \\(a has \\d+\\)",
+					"'deploy': {'resources': {'limits': {'cpus': '64'}}}, ON_B | \\(b has \\d+\\)",
+					"'cpus': 0.5 | ^$" })
+	void cpusAreHeldAgainstTheHostsOnWhichTheServiceCanRun(String settings, String objection) {
+		ResourceIndex resources = IndexFixtures.resourceIndex(this.cluster.resources);
+		Findings findings = new Findings();
+		new CpuCheck(new ServicePlacement(this.cluster.placement, resources, mock(), this.cluster.places, mock()),
+				resources, this.cluster.nodeA.nodes, mock())
+			.checkPlan(new FeatureCheck.Planned(new ProjectId("shop", "", "a"), Caller.NODE, model("", "", settings),
+					Map.of(), (service) -> true, (name) -> mock(), false, findings, false));
+		assertThat(String.join(" ", findings.objections())).containsPattern(objection);
+	}
+
 	/** Returns the refusal, or else the objections. */
 	private String check(ComposeModel model, boolean changesNetwork) {
 		ResourceIndex resources = IndexFixtures.resourceIndex(this.cluster.resources);
