@@ -56,6 +56,7 @@ export interface ClusterNode {
   cpus?: number;
   memory?: number;
   diskFree?: number;
+  diskUsed?: number;
   diskTotal?: number;
   engineVersion?: string;
   version?: string;

@@ -6,7 +6,7 @@
   import { stats } from '../data/stats.svelte';
   import { toggle } from '../data/search';
   import { clock } from '../shared/clock.svelte';
-  import { ago, bytes, count, diskSpace } from '../shared/format';
+  import { ago, bytes, count, diskSpace, diskUse } from '../shared/format';
   import { route } from '../shared/route.svelte';
   import { describeNode } from '../shared/state';
   import Mark from '../shared/Mark.svelte';
@@ -62,7 +62,7 @@
             <Meter label="CPU" value={load.cpu} max={100} />
             <Meter label="Memory" value={load.memory} max={load.memoryTotal ?? 0} text={load.memoryTotal ? undefined : bytes(load.memory)} />
           {/if}
-          {#if node.diskTotal && node.state !== 'lost'}<Meter label="Disk" value={node.diskTotal - (node.diskFree ?? 0)} max={node.diskTotal} />{/if}
+          {#if node.diskTotal && node.state !== 'lost'}<Meter label="Disk" {...diskUse(node)} />{/if}
         </div>
       </li>
     {/each}

@@ -2,18 +2,18 @@
 <script lang="ts">
   import type { ClusterNode } from '../api/types';
   import { stats } from '../data/stats.svelte';
-  import { bytes, count, percent } from '../shared/format';
+  import { bytes, count, diskUse, percent } from '../shared/format';
   import Meter from '../shared/Meter.svelte';
 
   let { node }: { node: ClusterNode } = $props();
 
   const load = $derived(node.state === 'lost' ? undefined : stats.nodes[node.dockerInstance]);
   const memory = $derived(load?.memoryTotal ?? node.memory ?? 0);
-  const disk = $derived((node.diskTotal ?? 0) - (node.diskFree ?? 0));
+  const disk = $derived(diskUse(node));
 </script>
 
 {#if node.state !== 'lost'}
   <Meter label="CPU" value={load?.cpu ?? 0} max={100} text={load ? `${percent(load.cpu)} of ${count(node.cpus ?? load.cpus, 'CPU')}` : '…'} />
   <Meter label="Memory" value={load?.memory ?? 0} max={memory} text={load ? `${bytes(load.memory)} of ${bytes(memory)}` : '…'} />
-  {#if node.diskTotal}<Meter label="Disk" value={disk} max={node.diskTotal} text="{bytes(disk)} of {bytes(node.diskTotal)}" />{/if}
+  {#if node.diskTotal}<Meter label="Disk" {...disk} text="{bytes(disk.value)} of {bytes(node.diskTotal)}" />{/if}
 {/if}

@@ -19,6 +19,11 @@ export function bytes(value: number): string {
 }
 
 /** For example `12 GiB free of 80 GiB`, or nothing if the node cannot measure it. */
+/** As `df` does, the share leaves out what is reserved for root. */
+export function diskUse({ diskFree = 0, diskTotal = 0, diskUsed = diskTotal - diskFree }: { diskFree?: number; diskUsed?: number; diskTotal?: number }): { value: number; max: number } {
+  return { value: diskUsed, max: diskUsed + diskFree };
+}
+
 export function diskSpace({ diskFree = 0, diskTotal }: { diskFree?: number; diskTotal?: number }): string {
   return diskTotal ? `${bytes(diskFree)} free of ${bytes(diskTotal)}` : '';
 }

@@ -15,6 +15,9 @@ public final class FullDisk {
 	private static final Pattern CAUSE = Pattern.compile("no space left on device|disk quota exceeded",
 			Pattern.CASE_INSENSITIVE);
 
+	/** The kernel has one error for both. */
+	private static final String OR_INODES = ", or inodes if 'df -i' shows none";
+
 	private FullDisk() {
 	}
 
@@ -24,7 +27,8 @@ public final class FullDisk {
 
 	/** Chooses the remedy for a file that a node cannot write. */
 	public static String remedy(IOException failure) {
-		return isCause(failure.getMessage()) ? "free space on its disk" : "let the node write to its folder";
+		return isCause(failure.getMessage()) ? "free space on its disk" + OR_INODES
+				: "let the node write to its folder";
 	}
 
 	/**
@@ -33,7 +37,7 @@ public final class FullDisk {
 	 */
 	public static String explain(String error, NodeName node, String folder) {
 		return error.strip().replaceFirst("\\.$", "") + ". The disk of " + folder + " on " + node
-				+ " is full: free space there, and try again";
+				+ " is full: free space there" + OR_INODES + ", and try again";
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.linux.Inodes;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
@@ -93,8 +94,13 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 				return null;
 			}
 			String fullSince = reader.readString("diskFullSince");
-			return new DiskSpace(reader.readInt64("diskFree"), reader.readInt64("diskTotal"),
-					(fullSince != null) ? Instant.parse(fullSince) : null, CompactFields.text(reader, "diskUsage"));
+			long free = reader.readInt64("diskFree");
+			long total = reader.readInt64("diskTotal");
+			DiskSpace disk = !CompactFields.isThere(reader, "diskUsed") ? new DiskSpace(free, total, null)
+					: new DiskSpace(free, reader.readInt64("diskUsed"), total,
+							new Inodes(reader.readInt64("inodesFree"), reader.readInt64("inodesTotal")), null, "");
+			return disk.with((fullSince != null) ? Instant.parse(fullSince) : null,
+					CompactFields.text(reader, "diskUsage"));
 		}
 
 		private static TrackingStatus readTracking(CompactReader reader) {
@@ -139,6 +145,9 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 			DiskSpace disk = (node.disk() != null) ? node.disk() : new DiskSpace(0, 0, null);
 			writer.writeInt64("diskFree", disk.free());
 			writer.writeInt64("diskTotal", disk.total());
+			writer.writeInt64("diskUsed", disk.used());
+			writer.writeInt64("inodesFree", disk.inodes().free());
+			writer.writeInt64("inodesTotal", disk.inodes().total());
 			writer.writeString("diskUsage", disk.usage());
 			writer.writeString("diskFullSince", (disk.fullSince() != null) ? disk.fullSince().toString() : null);
 			write(writer, (node.engine() != null) ? node.engine() : UNKNOWN);

@@ -18,7 +18,8 @@
  * still fail.
  */
 @ApplicationModule(id = "membership",
-		allowedDependencies = { "discovery", "bytes", "docker", "engine", "settings", "shutdown", "storage", "tasks" })
+		allowedDependencies = { "linux", "discovery", "bytes", "docker", "engine", "settings", "shutdown", "storage",
+				"tasks" })
 @NullMarked
 package com.deblox.dockermod.cluster.membership;
 

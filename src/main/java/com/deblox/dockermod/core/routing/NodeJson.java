@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NodeJson(String dockerInstance, String state, boolean registered, boolean draining, String since,
 		String address, @Nullable Integer containers, @Nullable Integer running, int cpus, long memory,
-		@Nullable Long diskFree, @Nullable Long diskTotal, String engineVersion, String version, boolean leaving,
-		@Nullable String page, Map<String, String> labels) {
+		@Nullable Long diskFree, @Nullable Long diskUsed, @Nullable Long diskTotal, String engineVersion,
+		String version, boolean leaving, @Nullable String page, Map<String, String> labels) {
 
 	/**
 	 * Describes a node. A user does not see its load.
@@ -30,8 +30,9 @@ public record NodeJson(String dockerInstance, String state, boolean registered, 
 				node.since().toString(), node.address(), seesLoad ? load.containers() : null,
 				seesLoad ? load.running() : null, (engine != null) ? engine.cpus() : 0,
 				(engine != null) ? engine.memory() : 0, (disk != null) ? disk.free() : null,
-				(disk != null) ? disk.total() : null, (engine != null) ? engine.version() : "", node.version(),
-				node.leaving(), node.page().isEmpty() ? null : node.page(), node.labels());
+				(disk != null) ? disk.used() : null, (disk != null) ? disk.total() : null,
+				(engine != null) ? engine.version() : "", node.version(), node.leaving(),
+				node.page().isEmpty() ? null : node.page(), node.labels());
 	}
 
 }

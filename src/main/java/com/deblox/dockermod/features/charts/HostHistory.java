@@ -57,7 +57,7 @@ final class HostHistory {
 			this.memoryTotal = load.memoryTotal();
 		}
 		if (disk != null) {
-			this.disk.put(first, last, (double) (disk.total() - disk.free()));
+			this.disk.put(first, last, (double) disk.used());
 			this.diskTotal = disk.total();
 		}
 	}

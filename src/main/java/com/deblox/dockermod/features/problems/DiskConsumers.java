@@ -62,6 +62,12 @@ record DiskConsumers(EngineClient daemon, NodeName self) {
 			.collect(Collectors.joining(". "));
 	}
 
+	/** The daemon counts no files. */
+	String describeFiles() {
+		return "Images and the build cache have many files: run 'docker image prune --all' and 'docker builder prune --all' on "
+				+ this.self + ". For other files, run 'du --inodes -xd3 /' there";
+	}
+
 	private void addUsage(ObjectNode usage, List<Item> items) {
 		DiskUsage.addSums(usage, false);
 		items.add(new Item("Unused images take", usage.at("/ImageUsage/Reclaimable").asLong(0), false,

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.docker.DaemonListener;
+import com.deblox.dockermod.base.linux.Inodes;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,10 @@ final class DiskWatch implements DaemonListener, Runnable {
 
 	/** A large disk is not nearly full while it has this many bytes free. */
 	private static final long PLENTY = 20L << 30;
+
+	private static final long PLENTY_OF_INODES = 500_000;
+
+	private static final double GIGABYTE = 1L << 30;
 
 	/** A measurement can hang, for example on a network file system. */
 	private static final Duration VALID = Duration.ofMinutes(1);
@@ -51,7 +57,7 @@ final class DiskWatch implements DaemonListener, Runnable {
 	@Nullable DiskSpace disk() {
 		DiskSpace disk = this.disk;
 		return (disk != null && this.measured.plus(VALID).isAfter(this.clock.instant()))
-				? new DiskSpace(disk.free(), disk.total(), disk.fullSince(), this.usage) : null;
+				? disk.with(disk.fullSince(), this.usage) : null;
 	}
 
 	/**
@@ -67,7 +73,7 @@ final class DiskWatch implements DaemonListener, Runnable {
 		else if (now.isAfter(this.nextUsage)) {
 			// the time for another attempt if the daemon fails
 			this.nextUsage = now.plus(USAGE_VALID.dividedBy(3));
-			this.usage = consumers.describe();
+			this.usage = lacksInodes(disk, true) ? consumers.describeFiles() : consumers.describe();
 			this.nextUsage = now.plus(USAGE_VALID);
 		}
 	}
@@ -93,24 +99,48 @@ final class DiskWatch implements DaemonListener, Runnable {
 			return;
 		}
 		File file = this.file.toFile();
-		this.disk = next(this.disk, file.getUsableSpace(), file.getTotalSpace(), this.clock.instant());
+		long total = file.getTotalSpace();
+		this.disk = next(this.disk, new DiskSpace(file.getUsableSpace(), total - file.getFreeSpace(), total,
+				Inodes.of(this.file), null, ""), this.clock.instant());
 		this.measured = this.clock.instant();
 	}
 
 	/** Ignores small changes, because each new value goes to all nodes. */
-	static @Nullable DiskSpace next(@Nullable DiskSpace before, long free, long total, Instant now) {
-		if (total == 0) {
+	static @Nullable DiskSpace next(@Nullable DiskSpace before, DiskSpace measured, Instant now) {
+		if (measured.total() == 0) {
 			return null;
 		}
-		long little = Math.min(total / 10, PLENTY);
 		Instant since = (before != null) ? before.fullSince() : null;
-		// hysteresis: the problem ends at a higher threshold than it starts, so that it
-		// does not flap
-		boolean isFull = free < ((since != null) ? little + little / 5 : little);
-		if (before != null && isFull == (since != null) && Math.abs(free - before.free()) <= free / 100) {
+		boolean isFull = measured.free() < little(measured.total(), PLENTY, since != null)
+				|| lacksInodes(measured, since != null);
+		if (before != null && isFull == (since != null) && isNear(before.free(), measured.free())
+				&& isNear(before.inodes().free(), measured.inodes().free())) {
 			return before;
 		}
-		return new DiskSpace(free, total, isFull ? Objects.requireNonNullElse(since, now) : null);
+		return measured.with(isFull ? Objects.requireNonNullElse(since, now) : null, "");
+	}
+
+	private static boolean lacksInodes(DiskSpace disk, boolean wasFull) {
+		return disk.inodes().areFewerThan(little(disk.inodes().total(), PLENTY_OF_INODES, wasFull));
+	}
+
+	/** The problem ends at a higher mark than it begins, so that it does not flap. */
+	private static long little(long total, long plenty, boolean wasFull) {
+		long little = Math.min(total / 10, plenty);
+		return wasFull ? little + little / 5 : little;
+	}
+
+	private static boolean isNear(long before, long now) {
+		return Math.abs(now - before) <= now / 100;
+	}
+
+	/** Says what is left of a nearly full disk, and then what takes its room. */
+	static String describe(DiskSpace disk) {
+		String bytes = String.format(Locale.ROOT, "%.1f of %.1f GiB are free", disk.free() / GIGABYTE,
+				disk.total() / GIGABYTE);
+		String inodes = String.format(Locale.ROOT, ", but only %,d of %,d inodes, of which each file needs one",
+				disk.inodes().free(), disk.inodes().total());
+		return bytes + (lacksInodes(disk, true) ? inodes : "") + (disk.usage().isEmpty() ? "" : ". " + disk.usage());
 	}
 
 }

@@ -63,7 +63,8 @@ public final class ProblemsCheck implements Check {
 
 	private static String fixOf(Problem problem) {
 		return switch (problem.kind()) {
-			case DISK_FULL -> "free some space on " + problem.node() + ": 'docker system df' there shows what takes it";
+			case DISK_FULL -> "free some space on " + problem.node()
+					+ ": 'docker system df' there shows what takes it, and 'df -i' whether inodes are lacking";
 			case INDEX_STALE -> "read the log on " + problem.node() + ": journalctl -u dockermod";
 			case RESTART_LOOP, UNHEALTHY, FAILED -> "find the cause with 'docker logs " + problem.node() + "/"
 					+ problem.name() + "', or remove the container";

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.linux.Inodes;
 import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.HazelcastInstance;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +42,7 @@ class SerializersTests {
 				"2.0.0",
 				new TrackingStatus(Duration.ofSeconds(10), false, Instant.parse("2026-01-02T03:04:06Z"),
 						Duration.ofSeconds(3)),
-				true, "https://node1.example", new DiskSpace(1, 20, Instant.EPOCH),
+				true, "https://node1.example", new DiskSpace(1, 18, 20, new Inodes(3, 40), Instant.EPOCH, ""),
 				new HostIdentity("node1", "id", "10.0.0.1", 5, 4, true, Map.of("old", 3L)));
 		assertThat(TestMembers.copy(hazelcast, node)).isEqualTo(node);
 	}

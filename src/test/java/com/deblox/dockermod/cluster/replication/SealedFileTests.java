@@ -24,7 +24,7 @@ class SealedFileTests {
 		assertThat(file.write(Map.of("a", "old"))).isTrue();
 		Path full = Files.createSymbolicLink(folder.resolve("state.new"), Path.of("/dev/full"));
 		assertThat(file.write(Map.of("a", "new"))).isFalse();
-		assertThat(file.failure()).contains(folder.toString()).endsWith("free space on its disk");
+		assertThat(file.failure()).contains(folder.toString()).contains("free space on its disk", "inodes");
 		assertThat(new SealedFile(new DurableFile(path), TestMembers.SECRET).read()).containsExactly("old");
 		assertThat(file.isCurrent()).as("the next round writes it again").isFalse();
 		Files.delete(full);

@@ -3,16 +3,22 @@ package com.deblox.dockermod.features.problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.linux.Inodes;
+import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.core.streams.JsonLine;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,16 +66,36 @@ class DiskWatchTests {
 
 	@Test
 	void fullDiskEndsAtHigherMarkThanItBegins() {
-		assertThat(DiskWatch.next(null, 110, 1000, Instant.MIN)).isEqualTo(new DiskSpace(110, 1000, null));
-		DiskSpace full = DiskWatch.next(null, 99, 1000, Instant.MIN);
-		assertThat(DiskWatch.next(full, 110, 1000, Instant.MAX)).isEqualTo(new DiskSpace(110, 1000, Instant.MIN));
-		assertThat(DiskWatch.next(full, 120, 1000, Instant.MAX)).isEqualTo(new DiskSpace(120, 1000, null));
+		assertThat(DiskWatch.next(null, new DiskSpace(110, 1000, null), Instant.MIN))
+			.isEqualTo(new DiskSpace(110, 1000, null));
+		DiskSpace full = DiskWatch.next(null, new DiskSpace(99, 1000, null), Instant.MIN);
+		assertThat(DiskWatch.next(full, new DiskSpace(110, 1000, null), Instant.MAX))
+			.isEqualTo(new DiskSpace(110, 1000, Instant.MIN));
+		assertThat(DiskWatch.next(full, new DiskSpace(120, 1000, null), Instant.MAX))
+			.isEqualTo(new DiskSpace(120, 1000, null));
+	}
+
+	@Test
+	void diskWithoutInodesIsFullHoweverManyBytesAreFree() {
+		DiskSpace measured = new DiskSpace(50L << 30, 1L << 30, 60L << 30, new Inodes(999, 100_000), null, "");
+		DiskSpace full = Objects.requireNonNull(DiskWatch.next(null, measured, Instant.MIN));
+		assertThat(full.isExhausted()).isTrue();
+		assertThat(DiskWatch.describe(full)).startsWith("50.0 of 60.0 GiB are free, but only 999 of 100,000 inodes");
+	}
+
+	@Test
+	@EnabledOnOs(OS.LINUX)
+	void inodesAreThoseOfDf() throws IOException {
+		ProgramRun df = ProgramRun.of(new ProcessBuilder("df", "-Pi", "/dev"), "", Duration.ofSeconds(30));
+		Inodes inodes = Inodes.of(Path.of("/dev"));
+		assertThat(df.text()).containsPattern(" " + inodes.total() + " +\\d+ +" + inodes.free() + " ");
+		assertThat(Inodes.of(Path.of("/no/such/file"))).isEqualTo(Inodes.UNKNOWN);
 	}
 
 	@Test
 	void smallChangeIsNotPublished() {
 		DiskSpace disk = new DiskSpace(500, 1000, null);
-		assertThat(DiskWatch.next(disk, 497, 1000, Instant.MIN)).isSameAs(disk);
+		assertThat(DiskWatch.next(disk, new DiskSpace(497, 1000, null), Instant.MIN)).isSameAs(disk);
 	}
 
 }
