@@ -59,6 +59,11 @@ public final class ProjectDirectory {
 		return select(this.homes.containers().byProject(project.key()), project::equals);
 	}
 
+	/** Returns the containers of a project at all homes, faster than {@link #find}. */
+	public List<ContainerEntry> containersOf(ProjectName project) {
+		return this.homes.containers().byProject(project.key());
+	}
+
 	/** Returns the homes with stored files or a history, the newest files first. */
 	public List<ProjectId> withRecords(ProjectName project) {
 		return find(project).stream()

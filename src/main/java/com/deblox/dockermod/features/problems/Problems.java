@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +21,7 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.features.problems.Problem.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -30,22 +30,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Problems {
 
-	private static final double GIGABYTE = 1L << 30;
-
 	private final Nodes nodes;
 
 	private final ShardedMap<Problem> reported;
 
 	private final ContainerIndex index;
 
+	private final ProjectDirectory directory;
+
 	private final ProblemSource others;
 
 	private final Clock clock;
 
-	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, ProblemSource others, Clock clock) {
+	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, ProjectDirectory directory,
+			ProblemSource others, Clock clock) {
 		this.nodes = nodes;
 		this.reported = reported;
 		this.index = index;
+		this.directory = directory;
 		this.others = others;
 		this.clock = clock;
 	}
@@ -100,9 +102,7 @@ public final class Problems {
 		}
 		DiskSpace disk = node.disk();
 		if (disk != null && disk.fullSince() != null) {
-			all.add(Problem.of(Kind.DISK_FULL, node.name(), disk.fullSince(),
-					String.format(Locale.ROOT, "%.1f of %.1f GiB are free", disk.free() / GIGABYTE,
-							disk.total() / GIGABYTE) + (disk.usage().isEmpty() ? "" : ". " + disk.usage())));
+			all.add(Problem.of(Kind.DISK_FULL, node.name(), disk.fullSince(), DiskWatch.describe(disk)));
 		}
 	}
 
@@ -110,7 +110,7 @@ public final class Problems {
 	boolean dependsOn(Problem problem, NodeName host) {
 		String project = problem.isOfContainer() ? projectOf(problem) : problem.project();
 		return problem.node().equals(host) || this.others.dependsOn(problem, host)
-				|| (project != null && this.index.byProject(ProjectName.of(problem.owner(), project).key())
+				|| (project != null && this.directory.containersOf(ProjectName.of(problem.owner(), project))
 					.stream()
 					.anyMatch((container) -> container.node().equals(host)));
 	}

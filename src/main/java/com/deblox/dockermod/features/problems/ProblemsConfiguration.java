@@ -28,6 +28,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.projects.ProjectDirectory;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.hazelcast.core.HazelcastInstance;
@@ -58,9 +59,9 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, List<ProblemSource> sources,
-			SecretStore secrets, Clock clock) {
-		return new Problems(nodes, reported, index, new ProblemSource() {
+	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, ProjectDirectory directory,
+			List<ProblemSource> sources, SecretStore secrets, Clock clock) {
+		return new Problems(nodes, reported, index, directory, new ProblemSource() {
 
 			@Override
 			public List<Problem> problems() {

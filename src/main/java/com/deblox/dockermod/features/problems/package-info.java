@@ -8,9 +8,9 @@
  * which the daemon mounts from its data root.
  */
 @ApplicationModule(id = "problems",
-		allowedDependencies = { "index", "membership", "replication", "rest", "security", "web", "client", "docker",
-				"engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds", "tokens",
-				"secrets" })
+		allowedDependencies = { "linux", "index", "projects", "membership", "replication", "rest", "security", "web",
+				"client", "docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds",
+				"tokens", "secrets" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

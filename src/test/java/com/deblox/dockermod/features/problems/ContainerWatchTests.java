@@ -41,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.Mockito.mock;
 
 /**
  * The problems that a node finds in the life of a container.
@@ -217,8 +218,8 @@ class ContainerWatchTests {
 		Problem problem = Problem.of(Kind.UNHEALTHY, entry("c1", "running", 0, "ann"), 1, 2, "why", "password");
 		assertThat(TestMembers.copy(node.hazelcast, problem)).isEqualTo(problem);
 		this.shared.put(problem.key(), problem);
-		Problems.Page list = new Problems(node.nodes, this.shared, IndexFixtures.index(this.containers), List::of,
-				this.clock)
+		Problems.Page list = new Problems(node.nodes, this.shared, IndexFixtures.index(this.containers), mock(),
+				List::of, this.clock)
 			.describe(Caller.parse(caller), "c1", 10);
 		assertThat(list.total()).isEqualTo(total);
 		assertThat(list.toString().contains("password")).isEqualTo(hasOutput);

@@ -18,8 +18,8 @@ public final class ProblemFixtures {
 	}
 
 	public static Problems on(TestNode node, ContainerIndex index) {
-		return new Problems(node.nodes, ShardFixtures.alone(node.nodes.self().value(), Problem::node), index, List::of,
-				Clock.systemUTC());
+		return new Problems(node.nodes, ShardFixtures.alone(node.nodes.self().value(), Problem::node), index, mock(),
+				List::of, Clock.systemUTC());
 	}
 
 	public static List<String> summaries(TestNode node) {

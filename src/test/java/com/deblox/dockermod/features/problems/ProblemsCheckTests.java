@@ -64,8 +64,8 @@ class ProblemsCheckTests {
 	}
 
 	private static List<Finding> check(List<Problem> handedIn) {
-		return new ProblemsCheck(new Problems(mock(), ShardFixtures.alone("a", Problem::node), mock(), () -> handedIn,
-				Clock.systemUTC()))
+		return new ProblemsCheck(new Problems(mock(), ShardFixtures.alone("a", Problem::node), mock(), mock(),
+				() -> handedIn, Clock.systemUTC()))
 			.run();
 	}
 

@@ -74,7 +74,7 @@ final class DeployedServices {
 		ProjectName project = deploy.project().projectName();
 		Stream<ContainerEntry> all = namesOwner(deploy)
 				? this.directory.named(project.name()).stream().flatMap((entry) -> entry.containers().stream())
-				: this.index.byProject(project.key()).stream();
+				: this.directory.containersOf(project).stream();
 		Map<String, List<ContainerEntry>> containers = all
 			.filter((one) -> !one.has(ReplicaTrait.ONE_OFF) && !this.index.isSuperseded(one)
 					&& this.directory.homeOf(one).value().equals(deploy.project().node()))
