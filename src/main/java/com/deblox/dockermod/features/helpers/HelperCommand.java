@@ -315,24 +315,28 @@ public final class HelperCommand extends ProducedStream {
 			exec = this.host.get("exec", this.id, "json");
 		}
 		int code = exec.path("ExitCode").asInt(0);
-		if (code == 1 && this.explainsItself && this.errors.size() > 0) {
-			throw DataHost.refusal(this.errors.toString(StandardCharsets.UTF_8).strip());
-		}
 		if (code != 0) {
-			String error = this.errors.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s*\n", "; ");
-			if (this.title != null) {
-				throw DataHost.refusal(this.title + " ended with exit code " + code
-						+ ((code == KILLED) ? " (it was killed: raise the container's memory limit if it has one)" : "")
-						+ (error.isEmpty() ? "" : ": " + error));
-			}
-			String message = "The copy failed on " + this.host.name() + ": "
-					+ (error.isEmpty() ? "its helper ended with exit code " + code : error);
-			throw DataHost.refusal(
-					FullDisk.isCause(error) ? FullDisk.explain(message, this.host.name(), diskOf(error)) : message);
+			throw DataHost.refusal(describeExit(code));
 		}
 		if (broken != null || exec.path("Running").asBoolean()) {
 			throw EngineException.brokeOff(this.host.name(), (broken != null) ? broken : new EOFException());
 		}
+	}
+
+	private String describeExit(int code) {
+		String whole = this.errors.toString(StandardCharsets.UTF_8).strip();
+		if (code == 1 && this.explainsItself && !whole.isEmpty()) {
+			return whole;
+		}
+		String error = whole.replaceAll("\\s*\n", "; ");
+		if (this.title != null) {
+			return this.title + " ended with exit code " + code
+					+ ((code == KILLED) ? " (it was killed: raise the container's memory limit if it has one)" : "")
+					+ (error.isEmpty() ? "" : ": " + error);
+		}
+		String message = "The copy failed on " + this.host.name() + ": "
+				+ (error.isEmpty() ? "its helper ended with exit code " + code : error);
+		return FullDisk.isCause(error) ? FullDisk.explain(message, this.host.name(), diskOf(error)) : message;
 	}
 
 	/**
