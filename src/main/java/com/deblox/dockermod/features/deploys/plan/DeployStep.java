@@ -58,9 +58,9 @@ public record DeployStep(String service, Action action, String image, long conta
 
 	/** Returns this step as one line. */
 	public String describe() {
-		return this.service + ": " + this.action.word() + " " + this.image
-				+ ((this.order != null) ? ", " + this.order.word() : "")
-				+ ((this.reason != null) ? ". " + this.reason : "");
+		String what = (this.action.word() + " " + this.image).strip();
+		String how = (this.order != null) ? ", " + this.order.word() : "";
+		return this.service + ": " + what + how + ((this.reason != null) ? ". " + this.reason : "");
 	}
 
 	public boolean is(Action... actions) {
