@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.git;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.features.deploys.DeployLab;
@@ -10,6 +11,7 @@ import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,8 +65,10 @@ class VariablesLabTests extends LabTests {
 	@AfterEach
 	void clean() {
 		this.server.close();
-		node1.send("DELETE", "/cluster/git/shop");
-		Dockermod.run(node1, "projects", "purge", "shop", "--volumes", "--yes");
+		for (String owner : List.of("-", "alice")) {
+			node1.send("DELETE", "/cluster/git/shop?owner=" + owner);
+			Dockermod.run(node1, "projects", "purge", "shop", "--owner", owner, "--volumes", "--yes");
+		}
 	}
 
 	@Test
@@ -100,6 +104,46 @@ class VariablesLabTests extends LabTests {
 			.append(node1.send("GET", "/cluster/projects/shop/deploys?files=1&all=true").text())
 			.append(node1.send("GET", "/cluster/projects/shop/files").text());
 		assertThat(run(0, "audit")).contains("NPM_TOKEN");
+		assertThat(this.seen).doesNotContain(MARK);
+	}
+
+	/**
+	 * As in Immich and Mastodon, one file has the variables of the compose file, and
+	 * another those of a service.
+	 */
+	@Test
+	@Tag("release-variants")
+	void projectOfAUserGetsItsEnvFilesAlsoInTasksAndRestarts() throws IOException {
+		this.server.push("app/compose.yaml",
+				"""
+						x-app: &app {image: 'busybox:${VERSION:-none}', command: sleep 1000, stop_signal: SIGKILL, healthcheck: {test: 'true', interval: 500ms}}
+						services:
+						  web: {<<: *app, env_file: [.env, .env.production], volumes: ['${UPLOADS}:/data'], mem_limit: '${MEMORY}'}
+						  task: {<<: *app, env_file: .env.production, profiles: [tasks]}
+						volumes: {uploads: {}}
+						""");
+		run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--owner", "alice");
+		this.server.allow(node1.send("GET", "/cluster/git").json().at("/branches/0/deployKey").asString());
+		String dotEnv = Files
+			.writeString(this.folder.resolve(".env"), "VERSION=latest\nUPLOADS=uploads\nMEMORY=64m\nDB=" + MARK + "-db")
+			.toString();
+		assertThat(run(0, "secret", "set", "--env-file", dotEnv, "--dry-run"))
+			.contains("DB of the project shop would be set");
+		run(0, "secret", "set", "--owner", "alice", "--env-file", dotEnv);
+		assertThat(run(1, "git", "check")).contains("--owner alice --plain MEMORY=VALUE UPLOADS=VALUE VERSION=VALUE");
+		run(0, "secret", "set", "--owner", "alice", "--env-file", dotEnv, "--plain", "MEMORY", "UPLOADS", "VERSION");
+		assertThat(run(1, "git", "check", "--again")).contains("--owner alice --env-file FILE --into .env.production");
+		run(0, "secret", "set", "--owner", "alice", "--env-file",
+				Files.writeString(this.folder.resolve(".env.production"), "KEY=" + MARK + "-key\nSMTP=").toString());
+		run(0, "git", "check", "--again");
+		assertThat(inWeb("echo $DB $KEY")).isEqualTo(MARK + "-db " + MARK + "-key");
+
+		run(0, "secret", "set", "--owner", "alice", "--plain", "SMTP=mail.test");
+		run(0, "restart", "--owner", "alice");
+		assertThat(inWeb("echo $SMTP")).isEqualTo("mail.test");
+		assertThat(Dockermod
+			.run(node1, "run", "-p", "shop", "--owner", "alice", "task", "sh", "-c", "echo \"$KEY|$DB|$SMTP\"")
+			.toString()).contains(MARK + "-key||mail.test");
 		assertThat(this.seen).doesNotContain(MARK);
 	}
 
