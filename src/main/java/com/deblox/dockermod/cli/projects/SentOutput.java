@@ -72,7 +72,7 @@ final class SentOutput {
 	}
 
 	/** A file such as {@code .npmrc} has its token after a name. */
-	private static Stream<String> withValue(String line) {
+	static Stream<String> withValue(String line) {
 		return Stream.of(line, line.replaceFirst("^[^=]*=[ \"']*([^\"']*).*", "$1"));
 	}
 

@@ -116,6 +116,8 @@ final class StoredBuildSecrets {
 	String conceal(String line) {
 		return this.values.values()
 			.stream()
+			.flatMap(String::lines)
+			.flatMap(SentOutput::withValue)
 			.flatMap(SecretPlaceholder::linesToHide)
 			.sorted(Comparator.comparingInt(String::length).reversed())
 			.reduce(line, (rest, part) -> rest.replace(part, "***"));
