@@ -1,14 +1,11 @@
 package com.deblox.dockermod.features.compose;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,7 +21,6 @@ import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.formats.InactiveServices;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
-import com.deblox.dockermod.base.formats.StoredEnvFile;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
@@ -53,8 +49,6 @@ public final class ModelLoader {
 	private static final Pattern UNSET = Pattern.compile("The \"(\\w+)\" variable is not set.*");
 
 	private static final Pattern MISSING_ENV_FILE = Pattern.compile("env file \\./(\\S+) not found");
-
-	private static final Pattern RAW = Pattern.compile("\\bformat\\W+raw\\b");
 
 	private static final Pattern VARIABLE = Pattern.compile("\\w+");
 
@@ -133,7 +127,8 @@ public final class ModelLoader {
 		model.secrets()
 			.variables()
 			.stream()
-			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout) && !replacesSample(name))
+			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout)
+					&& !variables().replacesSample(name))
 			.forEach((name) -> this.findings.report(FindingKind.SHADOWED_SECRET, "The cluster's secret " + name
 					+ " counts, and not the value in your env file: delete that line. The history keeps that file, so give the secret another value."));
 		if (!model.services().keySet().containsAll(existing)) {
@@ -143,15 +138,9 @@ public final class ModelLoader {
 		return model;
 	}
 
-	/**
-	 * Whether an import has taken the place of a line that does not have the real value.
-	 */
-	private boolean replacesSample(String name) {
-		Secret secret = this.secrets.get(name);
-		return secret != null && secret.envFiles().stream().anyMatch(this.files::containsKey)
-				&& secret.envFiles()
-					.stream()
-					.noneMatch((file) -> this.files.getOrDefault(file, "").contains(String.valueOf(secret.text())));
+	private ModelVariables variables() {
+		return new ModelVariables(this.workspace, this.layout, this.files, this.options, this.secrets,
+				this.toleratesMissingSecrets);
 	}
 
 	private boolean mentions(String word) {
@@ -224,39 +213,10 @@ public final class ModelLoader {
 		this.workspace.redirect(this.options.outside().keySet());
 		this.workspace.write(this.layout.folder(), this.options.outside());
 		this.workspace.write(this.layout.folder(), files);
-		writeStoredEnvFiles();
+		variables().writeStoredEnvFiles();
 		ObjectNode active = json(config("", "--format=json"));
 		this.inactive = mentions("profiles") ? readInactive(active) : InactiveServices.NONE;
 		return active;
-	}
-
-	/**
-	 * The lines of the cluster follow those that the project has itself, and so count.
-	 */
-	private void writeStoredEnvFiles() throws IOException {
-		Map<String, StringBuilder> texts = new TreeMap<>();
-		// the format raw knows no quotes, and takes the variable for a bare name. Compose
-		// 2.26 would prefer an earlier env file to that
-		boolean mayBeRaw = this.files.values().stream().anyMatch(RAW.asPredicate());
-		storedVariables().forEach(
-				(name, value) -> Objects.requireNonNull(this.secrets.get(name))
-					.envFiles()
-					.forEach(
-							(file) -> texts
-								.computeIfAbsent(file,
-										(same) -> new StringBuilder(this.files.getOrDefault(file,
-												this.options.outside().getOrDefault(file, "")) + "\n"))
-								.append(mayBeRaw ? name + "\n" : StoredEnvFile.textOf(Map.of(name, value)))));
-		for (Map.Entry<String, StringBuilder> file : texts.entrySet()) {
-			this.workspace.write(this.layout.folder(), Map.of(file.getKey(), file.getValue().toString()));
-		}
-	}
-
-	private Map<String, String> storedVariables() {
-		Map<String, String> variables = new TreeMap<>(SecretPlaceholder.variables(this.secrets.keySet()));
-		this.secrets.forEach(
-				(name, secret) -> Optional.ofNullable(secret.shown()).ifPresent((value) -> variables.put(name, value)));
-		return variables;
 	}
 
 	/**
@@ -332,8 +292,8 @@ public final class ModelLoader {
 		List<String> composeFiles = this.layout.hasFilesOnHost() ? this.layout.composeFiles()
 				: this.options.composeFiles();
 		(input.isEmpty() ? composeFiles : List.of("-")).forEach((file) -> arguments.add("--file=" + file));
-		envFiles().forEach((file) -> arguments.add("--env-file=" + file));
-		profiles().forEach((profile) -> arguments.add("--profile=" + profile));
+		variables().envFiles().forEach((file) -> arguments.add("--env-file=" + file));
+		variables().profiles().forEach((profile) -> arguments.add("--profile=" + profile));
 		// a profile belongs to compose itself, and the other words to the command
 		Stream.of(words).filter((word) -> word.startsWith(AllProfiles.PROFILE)).forEach(arguments::add);
 		arguments.add("config");
@@ -342,51 +302,6 @@ public final class ModelLoader {
 		return read(new ComposeProgram.Command(arguments, hasHome
 				? Map.of("PWD", folder, "HOME", this.workspace.inside(this.options.home())) : Map.of("PWD", folder),
 				input));
-	}
-
-	/** As in compose, the profiles of the command line take priority. */
-	private Stream<String> profiles() {
-		Secret stored = this.secrets.get(SecretPlaceholder.PROFILES);
-		return (stored == null || !this.options.profiles().isEmpty()) ? this.options.profiles().stream()
-				: Stream.of(String.valueOf(stored.text()).split(",", -1))
-					.map(String::strip)
-					.filter((name) -> !name.isEmpty());
-	}
-
-	/**
-	 * Returns the env files for compose. The variables of the shell come first, so that
-	 * the other files can use them, and again last, so that these cannot override them.
-	 */
-	private List<String> envFiles() throws IOException {
-		List<String> names = new ArrayList<>(
-				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());
-		Map<String, String> variables = new TreeMap<>(this.options.variables());
-		if (this.toleratesMissingSecrets) {
-			variables.putAll(SecretPlaceholder.variables(new EnvReferences(this.files).missingVariables(this.layout)));
-		}
-		variables.putAll(storedVariables());
-		if (!variables.isEmpty()) {
-			String shell = Files
-				.writeString(this.workspace.root().resolve("shell.env"),
-						this.workspace.redirected(StoredEnvFile.textOf(variables)))
-				.toString();
-			if (names.isEmpty() && this.files.containsKey(".env")) {
-				names.add(".env");
-			}
-			for (int i = 0; i < names.size(); i++) {
-				// in compose, the shell also takes priority where one line of a file uses
-				// another
-				String text = this.files.getOrDefault(names.get(i), "");
-				String rest = EnvReferences.without(text, variables.keySet());
-				if (!rest.equals(text)) {
-					names.set(i, names.get(i) + "~");
-					this.workspace.write(this.layout.folder(), Map.of(names.get(i), rest));
-				}
-			}
-			names.addFirst(shell);
-			names.addLast(shell);
-		}
-		return names;
 	}
 
 	private String read(ComposeProgram.Command command) throws IOException, InterruptedException {

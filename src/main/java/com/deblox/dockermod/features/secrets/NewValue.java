@@ -82,6 +82,7 @@ record NewValue(SecretName name, ByteBuffer value, Map<String, String> labels, @
 						(before != null) ? before.labels() : this.labels, data, random(), false, isPlain ? true : null,
 						files);
 		check(next, isPlain);
+		checkProject();
 		if (before != null) {
 			checkReplaces(before, next);
 		}
@@ -118,6 +119,9 @@ record NewValue(SecretName name, ByteBuffer value, Map<String, String> labels, @
 							: " would control the programs of each machine that deploys")
 					+ ": set it as a secret, without --plain");
 		}
+	}
+
+	private void checkProject() {
 		if (!this.envFile.isEmpty() && this.name.project().isEmpty()) {
 			throw BadRequests.badRequest("An env file belongs to one project: name that");
 		}
