@@ -26,7 +26,8 @@ class PagesTests {
 	private static final Set<String> LANGUAGES = Set.of("sh", "text", "json", "yaml", "ini", "xml", "java",
 			"javascript", "python", "dockerfile");
 
-	private static final Set<String> PLACES = Set.of("lab", "debian", "clone", "image", "drill", "laptop", "servers", "git");
+	private static final Set<String> PLACES = Set.of("lab", "debian", "clone", "image", "drill", "laptop", "servers",
+			"git");
 
 	static Stream<Page> pages() {
 		return Page.all().stream();

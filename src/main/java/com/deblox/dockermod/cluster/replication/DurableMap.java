@@ -28,7 +28,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A map of the cluster that each node has in memory and in a {@link SealedFile}, so one
@@ -139,8 +138,8 @@ public final class DurableMap<V extends DurableMap.Value> {
 		Map<String, String> stamped = new LinkedHashMap<>();
 		for (V value : values) {
 			V before = this.newest.get(value.key());
-			stamped.put(value.key(),
-					stamp(value, Math.max(this.clock.millis(), (before != null) ? before.changed() + LEAD : 0)));
+			stamped.put(value.key(), ValueTimes.stamp(value,
+					Math.max(this.clock.millis(), (before != null) ? before.changed() + LEAD : 0)));
 		}
 		if (!stamped.isEmpty()) {
 			store(stamped);
@@ -165,15 +164,10 @@ public final class DurableMap<V extends DurableMap.Value> {
 	}
 
 	private String storeAt(V value, long time) {
-		String json = stamp(value, time);
+		String json = ValueTimes.stamp(value, time);
 		store(Map.of(value.key(), json));
 		requireOnDisk(value);
 		return json;
-	}
-
-	private static String stamp(Value value, long time) {
-		ObjectNode json = JsonMapper.shared().valueToTree(value);
-		return JsonMapper.shared().writeValueAsString(json.put("changed", time));
 	}
 
 	/** Stores the JSON of some keys as it is, and waits for the other nodes. */
@@ -246,7 +240,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 		}
 		synchronized (this.newest) {
 			V known = this.newest.get(value.key());
-			if (known != null && !isNewer(value, json, known, this.texts.getOrDefault(value.key(), ""))) {
+			if (known != null && !ValueTimes.isNewer(value, json, known, this.texts.getOrDefault(value.key(), ""))) {
 				return false;
 			}
 			this.texts.put(value.key(), json);
@@ -353,20 +347,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 	private boolean replaces(String json, String other, boolean replacesUnreadable) {
 		V own = parse(json);
 		V theirs = parse(other);
-		return (own != null && theirs != null) ? isNewer(own, json, theirs, other) : replacesUnreadable;
-	}
-
-	/**
-	 * Orders all values of a key, and must stay the same in later versions. It compares
-	 * the texts of the writers, which are equal on all nodes. At equal times the longer
-	 * one wins, so that a deletion loses against content.
-	 */
-	private static boolean isNewer(Value value, String json, Value other, String otherJson) {
-		if (value.changed() != other.changed()) {
-			return value.changed() > other.changed();
-		}
-		return (json.length() != otherJson.length()) ? json.length() > otherJson.length()
-				: json.compareTo(otherJson) > 0;
+		return (own != null && theirs != null) ? ValueTimes.isNewer(own, json, theirs, other) : replacesUnreadable;
 	}
 
 	MirroredMap<String> mirror() {
