@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.formats.ComposeText;
 import com.deblox.dockermod.base.linux.ProgramRun;
@@ -32,6 +35,12 @@ import tools.jackson.databind.node.ObjectNode;
 public record LocalCompose(CliEnvironment environment, Path folder) {
 
 	private static final Duration READING_TIME = Duration.ofMinutes(1);
+
+	private static final Pattern UNSET = Pattern.compile("The \\\\?\"(\\w+)\\\\?\" variable is not set");
+
+	/** The node's compose prints the warnings about a project, too. */
+	private static final Consumer<String> IGNORED = (warnings) -> {
+	};
 
 	/**
 	 * Like compose, this keeps the shell's path to the current folder, because a symbolic
@@ -78,7 +87,7 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 	JsonNode config(List<String> flags, String... options) {
 		ProcessBuilder command = command(flags, "config", "--format", "json");
 		command.command().addAll(List.of(options));
-		return read(command, "");
+		return read(command, "", IGNORED);
 	}
 
 	/**
@@ -94,17 +103,33 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		return environmentOf(probe(flags, file));
 	}
 
-	/** Returns all variables of an env file. */
+	/**
+	 * Returns all variables of an env file, unless compose has left out a part of one.
+	 */
 	Map<String, String> readEnvFile(Path envFile) {
 		ObjectNode file = JsonNodeFactory.instance.objectNode();
 		file.withArray("/services/probe/env_file").add(envFile.toAbsolutePath().toString().replace("$", "$$"));
-		return environmentOf(probe(List.of("--project-name=probe", "--env-file=" + envFile.toAbsolutePath()), file));
+		return environmentOf(probe(List.of("--project-name=probe", "--env-file=" + envFile.toAbsolutePath()), file,
+				(warnings) -> refuseUnset(envFile, warnings)));
+	}
+
+	private static void refuseUnset(Path envFile, String warnings) {
+		Matcher unset = UNSET.matcher(warnings);
+		if (unset.find()) {
+			throw new CommandException(ExitStatus.FAILED, "Nothing is set, because a value in " + envFile + " has $"
+					+ unset.group(1)
+					+ ", which is not set, and which compose would leave out: put that value in single quotes if it means the dollar sign, or else set that variable in an earlier line");
+		}
 	}
 
 	/** Returns the model of a compose file whose only service is {@code probe}. */
 	JsonNode probe(List<String> flags, ObjectNode file) {
+		return probe(flags, file, IGNORED);
+	}
+
+	private JsonNode probe(List<String> flags, ObjectNode file, Consumer<String> warnings) {
 		file.withObject("/services/probe").put("image", "probe");
-		return read(command(flags, "--file=-", "config", "--format", "json"), file.toString());
+		return read(command(flags, "--file=-", "config", "--format", "json"), file.toString(), warnings);
 	}
 
 	LocalCompose with(Map<String, String> variables) {
@@ -126,11 +151,12 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		return values;
 	}
 
-	private JsonNode read(ProcessBuilder command, String input) {
+	private JsonNode read(ProcessBuilder command, String input, Consumer<String> warnings) {
 		String reason;
 		try {
 			ProgramRun run = ProgramRun.of(command, input, READING_TIME);
 			if (run.succeeded()) {
+				warnings.accept(run.errors());
 				return CliJson.read(run.output());
 			}
 			reason = run.timedOut() ? "It did not end within a minute" : run.errors().strip().replace("\r", "");

@@ -19,6 +19,7 @@ import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.connection.Invocation;
+import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -149,10 +150,18 @@ final class SecretInput {
 		List<String> asked = asked();
 		LocalCompose.here(command.environment()).readEnvFile(file).forEach((name, value) -> {
 			if (this.names.isEmpty() ? SecretPlaceholder.isVariable(name) : asked.contains(name) && !value.isEmpty()) {
-				values.put(name, value);
+				// the cluster drops one line break at the end of a variable
+				values.put(name, value.endsWith("\n") ? value + "\n" : value);
+			}
+			else if (this.names.isEmpty() && name.matches("(COMPOSE|DOCKER|BUILDX|BUILDKIT|DOCKERMOD)_\\w*")) {
+				command.out().printNow(name + " is left out, because it is a setting of compose, or of the deploy.");
 			}
 			else if (this.names.isEmpty()) {
-				command.out().printNow(name + " is left out, because it controls compose or is no name of a variable.");
+				throw new CommandException(ExitStatus.FAILED,
+						CliJson.printable("Nothing is set, because the cluster cannot keep a variable with the name "
+								+ name + ": delete that line in " + file
+								+ ", and write it under 'environment' in the compose file, for a secret as '" + name
+								+ ": ${OTHER_NAME}'"));
 			}
 		});
 		if (values.isEmpty() || !values.keySet().containsAll(asked)) {

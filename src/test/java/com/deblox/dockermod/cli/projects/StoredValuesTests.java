@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -173,6 +175,17 @@ class StoredValuesTests {
 		assertThat(deploy().out()).contains("NPM: dockermod-secret-NPM-", "got *** 10", "*** 19")
 			.doesNotContain("npm_token", "line-");
 		assertThat(this.user.sent("").toString()).doesNotContain("npm_token", "line-");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', value = { "PASSWORD=ab$cd | has $cd, which is not set",
+			"spring.profiles.active=prod | write it under 'environment'", "HOME=/app | with the name HOME" })
+	void setImportsNothingIfAServiceWouldGetOtherValuesThanFromTheFile(String line, String cause) throws IOException {
+		Path file = this.user.write(".env", "KEY=a\n" + line);
+		CommandResult result = this.user.run("secret", "set", "-p", "shop", "--env-file", file.toString());
+		assertThat(result.err()).contains("Nothing is set", cause);
+		assertThat(result.status()).isOne();
+		assertThat(this.user.node.requests).noneMatch((request) -> request.startsWith("PUT"));
 	}
 
 	@Test
