@@ -32,6 +32,9 @@ final class MissingFiles {
 			+ "|properties|env|txt|html?|css|[cm]?js|php|py|rb|lua|sh|sql|pem|crt|key|pub|vcl|acl|template|htpasswd"
 			+ "|db|sqlite3?)|(caddy|core|docker|make)file)(?<!/\\.config)");
 
+	private static final String SECRET_OUTSIDE_GIT = " If git ignores it, write 'external: true' in the place of 'file' under 'secrets', "
+			+ "and store it under the name of that entry: 'dockermod secret set -p PROJECT NAME --file FILE'.";
+
 	private final ComposeModel model;
 
 	private final ProjectLayout layout;
@@ -74,7 +77,7 @@ final class MissingFiles {
 				service.path(section)
 					.forEach((use) -> add(name,
 							ComposeText.of(this.model.entry(section, use.path("source").asString("")).path("file")),
-							Expected.FILE, uses));
+							section.equals("secrets") ? Expected.SECRET : Expected.FILE, uses));
 			}
 		});
 		Set<String> found = uses.isEmpty() ? Set.of()
@@ -95,10 +98,10 @@ final class MissingFiles {
 		DeployOptions options = DeployOptions.of(this.files);
 		boolean isKnown = this.files.containsKey(name) || options.snapshots().containsKey(name)
 				|| (isMounted && this.layout.hasFilesOnHost());
-		if (!isKnown && (expected == Expected.FILE
+		if (!isKnown && (expected != Expected.FILE_OR_FOLDER
 				|| (options.isInSnapshot(name) && !this.layout.hasFilesOnHost() && !this.model.mayWrite(name))
 				|| name.contains("\\") || FILE.matcher(path).matches() || !similar(name).isEmpty())) {
-			uses.add(new Use(service, name, isMounted));
+			uses.add(new Use(service, name, isMounted, expected));
 		}
 	}
 
@@ -128,16 +131,17 @@ final class MissingFiles {
 		String similar = similar(use.file());
 		return mounts + "./" + use.file()
 				+ ", which is not in the project, so it gets an empty folder or does not start: "
-				+ (similar.isEmpty() ? "add the file." : "add the file, or write ./" + similar + " instead.");
+				+ (similar.isEmpty() ? "add the file." : "add the file, or write ./" + similar + " instead.")
+				+ ((use.expected() == Expected.SECRET) ? SECRET_OUTSIDE_GIT : "");
 	}
 
 	private enum Expected {
 
-		FILE, FILE_OR_FOLDER
+		FILE, SECRET, FILE_OR_FOLDER
 
 	}
 
-	private record Use(String service, String file, boolean isMounted) {
+	private record Use(String service, String file, boolean isMounted, Expected expected) {
 	}
 
 }

@@ -85,7 +85,7 @@ class FindingsTests {
 			.report((names) -> Set.of("big.db"), this.findings);
 		assertThat(this.findings.objections()).satisfiesExactly((text) -> assertThat(text).contains("./Caddyfile"),
 				(text) -> assertThat(text).contains("./Run", "write ./run"),
-				(text) -> assertThat(text).contains("./word"));
+				(text) -> assertThat(text).contains("./word", "'external: true'"));
 		assertThat(this.findings.warnings()).singleElement().asString().contains("./old.ini");
 	}
 
