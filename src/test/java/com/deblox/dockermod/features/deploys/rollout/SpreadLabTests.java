@@ -100,6 +100,40 @@ class SpreadLabTests extends LabTests {
 		}
 	}
 
+	@Test
+	@Tag("release-variants")
+	void diskWithoutInodesIsAProblemAndGetsNoReplica() throws IOException {
+		String root = lab.folder().resolve("node3/docker").toString();
+		breaks("kill-engine", "node3");
+		Lab.execute(List.of("bash", "-ec", "cd $0; mount -t tmpfs -o size=4g,nr_inodes=3000 tmpfs $0; cp engine-id $0",
+				root));
+		try {
+			lab.run("start-engine", "node3");
+			awaitWhole();
+			Lab.execute(List.of("bash", "-c", "mkdir $0/files; cd $0/files; ! touch {1..3000} 2>/dev/null", root));
+			await(60).untilAsserted(
+					() -> assertThat(problems(node1)).contains("disk-full", "of 3,000 inodes", "du --inodes"));
+			deploy("1");
+			assertThat(hosts()).containsOnly("node1", "node2");
+			Lab.execute(List.of("rm", "-r", root + "/files"));
+			await(60).untilAsserted(() -> assertThat(problems(node1)).doesNotContain("disk-full"));
+		}
+		finally {
+			this.shop.clean();
+			lab.run("kill-engine", "node3");
+			Lab.execute(List.of("umount", "--lazy", root));
+			lab.run("start-engine", "node3");
+			awaitWhole();
+		}
+	}
+
+	@Test
+	@Tag("release-variants")
+	void dryRunForeseesThatNoHostHasTheCpus() throws IOException {
+		this.shop.write("compose.yaml", "services: {web: {image: busybox, cpus: 4096}}");
+		assertThat(this.shop.tryDeploy("--dry-run").err()).contains("asks for more CPUs", "node1 has ", "too-few-cpus");
+	}
+
 	private String deploy(String version) throws IOException {
 		write(version);
 		return this.shop.deploy();
