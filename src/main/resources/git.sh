@@ -176,9 +176,10 @@ enter() {
   unset SCRIPT GIT_LITERAL_PATHSPECS
 }
 
-# examine FOLDER COMMAND... prints a digest of the files that a deploy reads. The command lists their paths.
+# examine FOLDER COMMAND... prints a digest of the files that a deploy reads. The command lists their paths, and
+# DOCKERMOD_COMMIT if the commit itself counts.
 command_examine() {
-  local path listed paths=()
+  local path listed commit='' paths=()
   [[ -d $CHECKOUT/.git ]] || fail "A checkout can have 600 MB, and this commit needs more: move its large files out of the repository, or deploy from CI."
   cd "$CHECKOUT"
   [[ $1 == . || $(git cat-file -t "HEAD:$1" 2>/dev/null) == tree ]] || fail "The commit has no folder $1."
@@ -187,11 +188,12 @@ command_examine() {
     fail "$(show_errors <"$CHECKOUT.errors" && echo "A push has only the files of its commit, and the project's secrets." && describe_filtered "$1")"
   while read -r path; do
     [[ $path/ != "$CHECKOUT"/* ]] || paths+=(".${path#"$CHECKOUT"}")
+    [[ $path != DOCKERMOD_COMMIT ]] || commit=$(git rev-parse HEAD)
   done <<<"$listed"
   check_files "$1" "${paths[@]}"
   listed=$(describe_filtered "${paths[@]}")
   [[ -z $listed ]] || fail "$listed"
-  git ls-files --stage -- "$1" "${paths[@]}" | sha256sum | cut -c1-64
+  { git ls-files --stage -- "$1" "${paths[@]}" && printf %s "$commit"; } | sha256sum | cut -c1-64
 }
 
 # Prints the errors of dockermod with the paths of the repository, and each warning of compose once, as a sentence.
@@ -210,7 +212,7 @@ describe_filtered() {
   local found
   found=$(filtered "$@" | sed -En -e '1,10s/(\S+) (.*)/  \2 (filter=\1)/p' -e '11s/.*/  and more/p')
   [[ -z $found ]] || printf '%s\n' "A push lacks the filters of .gitattributes, so it would deploy these files as git stores them, which can be encrypted:" "$found" \
-    "Store their values with 'dockermod secret set', or deploy from CI. If a file is right as it is stored, take its filter out of .gitattributes."
+    "Import an env file with 'dockermod secret set --env-file FILE', and store any other as a secret. Then take them out of git with 'git rm --cached' and .gitignore. Or deploy from CI. If a file is right as it is stored, take its filter out of .gitattributes."
 }
 
 # check_files PATH... fails if the checkout lacks files that the commit has there.

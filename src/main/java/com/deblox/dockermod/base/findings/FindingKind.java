@@ -34,6 +34,9 @@ public enum FindingKind {
 
 	LOST_VARIABLE(Level.CHANGE, Stake.SETTINGS, "A variable would lose or change a value that the files do not have."),
 
+	CHANGED_VARIABLE(Level.CHANGE, Stake.SETTINGS,
+			"A rollback would run with a variable that has changed since its deploy."),
+
 	UNDELIVERED_FILE(Level.CHANGE, Stake.SETTINGS, "A service would not get a file as this deploy has it."),
 
 	MISSING_FILE(Level.CHANGE, Stake.SETTINGS, "A service would mount a file that the project does not have."),

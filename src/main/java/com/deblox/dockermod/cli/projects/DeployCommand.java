@@ -114,6 +114,9 @@ public final class DeployCommand implements Callable<Integer> {
 		if (this.listsInputs) {
 			PushInputs.of(project, tasks.each().values())
 				.forEach((path) -> this.parent.out().printNow(path.toString()));
+			if (PushInputs.usesCommit(project, tasks.each().values())) {
+				this.parent.out().printNow(SecretPlaceholder.COMMIT);
+			}
 			return ExitStatus.SUCCESS;
 		}
 		return deploy(project, tasks);

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.ComposeText;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +30,14 @@ final class PushInputs {
 			.distinct()
 			.sorted()
 			.toList();
+	}
+
+	/** Whether a service pulls an image that each commit names otherwise. */
+	static boolean usesCommit(LocalProject project, Collection<LocalProject> tasks) {
+		String commit = project.compose().environment().variable(SecretPlaceholder.COMMIT);
+		return commit != null && Stream.concat(Stream.of(project), tasks.stream())
+			.flatMap((part) -> ComposeService.allOf(part.model()))
+			.anyMatch((service) -> !service.has("build") && service.image().contains(commit));
 	}
 
 	/** The helper's home folder would lie in the host's /tmp, which a reboot empties. */

@@ -65,7 +65,7 @@ final class SecretInput {
 	}
 
 	private Stream<String> plainWords() {
-		return Stream.ofNullable(this.plain).flatMap(List::stream);
+		return (this.plain != null) ? this.plain.stream() : Stream.empty();
 	}
 
 	/** Returns the names whose values are not on the command line. */
@@ -110,7 +110,7 @@ final class SecretInput {
 			request.put("envFile", Path.of(this.into).normalize().toString().replace(File.separatorChar, '/'));
 		}
 		else if (this.envFile != null && this.names.isEmpty() && !isForAllProjects) {
-			Optional.of(nameInProject(this.envFile.toAbsolutePath().normalize()))
+			Optional.of(nameInProject(this.envFile.toAbsolutePath().normalize(), Path.of("").toAbsolutePath()))
 				.filter(StoredEnvFile::isName)
 				.ifPresent((name) -> request.put("envFile", name));
 		}
@@ -118,16 +118,20 @@ final class SecretInput {
 	}
 
 	/**
-	 * Returns the path from the nearest folder above a file that has a compose file, or
-	 * else its last part.
+	 * Returns the path from the folder of its project. A file outside any project stands
+	 * for the one of its name there.
 	 */
-	private static String nameInProject(Path file) {
-		for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
-			if (ComposeOptions.FILES.stream().map(folder::resolve).anyMatch(Files::exists)) {
-				return folder.relativize(file).toString().replace(File.separatorChar, '/');
-			}
+	private static String nameInProject(Path file, Path current) {
+		List<Path> projects = Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+			.filter((folder) -> ComposeOptions.FILES.stream().map(folder::resolve).anyMatch(Files::exists))
+			.toList();
+		boolean isBelow = file.startsWith(current) && !current.equals(file.getParent());
+		if (!projects.contains(current) && (projects.size() > 1 || (projects.isEmpty() && isBelow))) {
+			throw new CommandException(ExitStatus.USAGE, "Nothing tells which 'env_file' of the compose file " + file
+					+ " is: add --into with its path from the project's folder, as in --into api/.env");
 		}
-		return String.valueOf(file.getFileName());
+		Path project = projects.contains(current) ? current : projects.stream().findFirst().orElse(file.getParent());
+		return Objects.requireNonNull(project).relativize(file).toString().replace(File.separatorChar, '/');
 	}
 
 	private static byte[] read(String name, @Nullable Path file, CliEnvironment environment) {

@@ -73,11 +73,14 @@ record SecretReport(Invocation command, String project, JsonNode answer) {
 		Optional<JsonNode> own = branches.stream()
 			.filter((branch) -> CliJson.text(branch, "owner").equals(name.owner()))
 			.findFirst();
-		if (own.isPresent() && !own.get().path("paused").asBoolean(false)) {
-			return "To apply this, run 'dockermod git check --again -p " + name.asArguments() + "'.";
+		if (own.isPresent()) {
+			// the newest commit of a paused branch is not what runs
+			return "To apply this, run 'dockermod "
+					+ (own.get().path("paused").asBoolean(false) ? "restart" : "git check --again") + " -p "
+					+ name.asArguments() + "'.";
 		}
-		return "To apply this, run 'dockermod deploy -p " + this.project + "' in the project's folder." + ((own
-			.isPresent() || branches.isEmpty()) ? ""
+		return "To apply this, run 'dockermod deploy -p " + this.project + "' in the project's folder." + (branches
+			.isEmpty() ? ""
 					: " The project of this name that follows a branch has another owner, and gets only the values that you set with --owner "
 							+ ProjectName.writeOwner(CliJson.text(branches.getFirst(), "owner")) + ".");
 	}

@@ -119,6 +119,7 @@ public final class ModelLoader {
 			throws IOException, InterruptedException {
 		ObjectNode read = parse(files);
 		this.asRead = ModelDigest.settings(read);
+		variables().describeBypassed(read, projectArguments()).forEach(this.findings.of(FindingKind.SHADOWED_SECRET));
 		ComposeModel model = modelOf(read);
 		new TextMistakes(files, this.layout).warnings().forEach(this.findings.of(FindingKind.MISREAD_ENV_FILE));
 		new ModelCheck(model.allServices().toList()).run(files.containsKey(DeployOptions.FILE))

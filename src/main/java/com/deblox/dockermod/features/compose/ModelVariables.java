@@ -11,12 +11,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.ComposeService;
 import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.formats.StoredEnvFile;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Gives compose the variables of a project: those of the cluster, of the client's shell,
@@ -36,6 +38,30 @@ record ModelVariables(Workspace workspace, ProjectLayout layout, Map<String, Str
 				&& secret.envFiles()
 					.stream()
 					.noneMatch((file) -> this.files.getOrDefault(file, "").contains(String.valueOf(secret.text())));
+	}
+
+	/**
+	 * Describes each of the project's own values in whose place a service gets the line
+	 * of an env file.
+	 * @param model the model as compose has read it
+	 */
+	Stream<String> describeBypassed(JsonNode model, String project) {
+		EnvReferences references = new EnvReferences(this.files);
+		return storedVariables().entrySet()
+			.stream()
+			.filter((stored) -> !Objects.requireNonNull(this.secrets.get(stored.getKey())).name().project().isEmpty())
+			.flatMap((stored) -> references.envFilesWith(stored.getKey())
+				.limit(1)
+				.flatMap((file) -> ComposeService.allOf(model)
+					.filter((service) -> !service.environment()
+						.getOrDefault(stored.getKey(), stored.getValue())
+						.contains(stored.getValue())
+							&& this.files.getOrDefault(file, "")
+								.contains(service.environment().getOrDefault(stored.getKey(), "")))
+					.limit(1)
+					.map((service) -> "The service " + service.name() + " gets " + stored.getKey() + " from " + file
+							+ ", and not the value in the cluster: set that again with 'dockermod secret set -p "
+							+ project + " " + stored.getKey() + " --into " + file + "', or remove it there.")));
 	}
 
 	/**

@@ -74,8 +74,10 @@ record HostPath(Neighbour neighbour, List<LocalNetwork> networks, String gateway
 	private Optional<String> findContainer() {
 		return this.networks.stream()
 			.filter((network) -> !network.isolates())
-			.flatMap((network) -> Stream.ofNullable(this.neighbour.report().segment(network.id()))
-				.flatMap((segment) -> segment.endpoints().stream())
+			.flatMap((network) -> Optional.ofNullable(this.neighbour.report().segment(network.id()))
+				.map(Segment::endpoints)
+				.orElse(List.of())
+				.stream()
 				.filter((one) -> one.isRunning() && network.overlay().subnet().hasAddress(one.address())))
 			.map(Segment.Endpoint::address)
 			.findFirst();

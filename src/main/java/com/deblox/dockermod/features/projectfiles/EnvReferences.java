@@ -120,6 +120,14 @@ public final class EnvReferences {
 		return this.envFiles;
 	}
 
+	/** Returns those of these files that set a variable. */
+	public Stream<String> envFilesWith(String variable) {
+		return this.envFiles.stream()
+			.filter((file) -> ASSIGNMENT.matcher(this.files.getOrDefault(file, ""))
+				.results()
+				.anyMatch((found) -> found.group(1).equals(variable)));
+	}
+
 	/** Returns the variables that the files use, and that have a value. */
 	public Set<String> assignedVariables(ProjectLayout layout) {
 		Set<String> assigned = new TreeSet<>(this.variables);

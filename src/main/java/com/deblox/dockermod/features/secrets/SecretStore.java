@@ -120,16 +120,17 @@ public final class SecretStore {
 		return concealer((secret) -> secret.name().owner().equals(owner));
 	}
 
-	/** A value that has become a variable is no longer hidden. */
+	/**
+	 * A value that has become a variable is no longer hidden. Nor is the name of its own
+	 * project, which a database's user often has.
+	 */
 	private UnaryOperator<String> concealer(Predicate<Secret> isUsed) {
-		return (text) -> text.isEmpty() ? text
-				: versions().filter(isUsed)
-					.filter((secret) -> secret.shown() == null)
-					.flatMap((secret) -> Stream.ofNullable(secret.text())
-						.flatMap(SecretPlaceholder::linesToHide)
-						.filter((line) -> text.contains(line) && !isShown(secret)))
-					.sorted(Comparator.comparingInt(String::length).reversed())
-					.reduce(text, (rest, line) -> rest.replace(line, "***"));
+		return (text) -> text.isEmpty() ? text : versions().filter(isUsed)
+			.filter((secret) -> secret.shown() == null)
+			.flatMap((secret) -> SecretPlaceholder.linesToHide(Objects.requireNonNullElse(secret.text(), ""))
+				.filter((line) -> text.contains(line) && !secret.name().project().contains(line) && !isShown(secret)))
+			.sorted(Comparator.comparingInt(String::length).reversed())
+			.reduce(text, (rest, line) -> rest.replace(line, "***"));
 	}
 
 	private boolean isShown(Secret secret) {

@@ -88,6 +88,7 @@ class StoredValuesTests {
 		store("{'name': 'TAG', 'value': '2'}, {'name': 'UNUSED', 'value': 'x'}, {'name': 'GIT_SSH', 'value': '/bin/evil'}");
 		assertThat(deploy().out()).contains("Variables of the cluster");
 		assertSetting("web.image", "app:2-" + git("rev-parse HEAD"));
+		assertThat(deploy("--list-inputs").out().lines()).contains("DOCKERMOD_COMMIT");
 		assertSetting("web.environment", "GIT_SSH=dockermod-secret-GIT_SSH-");
 		assertThat(this.user.sent("/options/variables").propertyNames()).containsExactly("DOCKERMOD_COMMIT", "GIT_SSH",
 				"TAG");
@@ -186,6 +187,15 @@ class StoredValuesTests {
 		assertThat(result.err()).contains("Nothing is set", cause);
 		assertThat(result.status()).isOne();
 		assertThat(this.user.node.requests).noneMatch((request) -> request.startsWith("PUT"));
+	}
+
+	@Test
+	void setAsksForThePathOfAFileThatTwoProjectsCanMean() throws IOException {
+		this.user.write("compose.yaml", "");
+		this.user.write("api/docker-compose.yml", "");
+		Path file = this.user.write("api/.env", "KEY=a");
+		assertThat(this.user.run("secret", "set", "-p", "shop", "--env-file", file.toString()).err())
+			.contains("add --into");
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.ProjectId;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretName;
@@ -66,6 +67,19 @@ class ModelLoaderTests {
 			assertThat(model.at("/services/web/environment")).isEqualTo(JsonMapper.shared()
 				.valueToTree(Map.of("KEY", "dockermod-secret-KEY-", "OWN", "1", "TEXT", "a \"$$b\" # c")));
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "changeme, 1", "dockermod-secret-KEY-, 0", "of-the-compose-file, 0" })
+	void lineOfAnEnvFileInThePlaceOfASecretIsReported(String value, int findings) {
+		Map<String, String> files = Map.of("compose.yaml", "services: {web: {env_file: web.env}}", "web.env",
+				"KEY=changeme");
+		JsonNode model = JsonMapper.shared()
+			.valueToTree(Map.of("services", Map.of("web", Map.of("environment", Map.of("KEY", value)))));
+		assertThat(new ModelVariables(mock(), ProjectLayout.of("/srv/shop"), files, DeployOptions.of(files),
+				Map.of("KEY", stored("KEY", "password", null, "other.env")), false)
+			.describeBypassed(model, "shop")).hasSize(findings)
+			.allMatch((text) -> text.contains("'dockermod secret set -p shop KEY --into web.env'"));
 	}
 
 	private static Secret stored(String name, String value, @Nullable Boolean plain, String envFile) {

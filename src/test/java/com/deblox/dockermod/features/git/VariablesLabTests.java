@@ -96,7 +96,8 @@ class VariablesLabTests extends LabTests {
 			.contains("Your .env does not count", "token ***");
 		assertThat(describeWeb()).isEqualTo("shop-web:two new.test");
 		assertThat(inWeb("cut -c1-3 /built; echo ${PASSWORD-unset}")).isEqualTo("two\nunset");
-		run(0, "rollback");
+		assertThat(run(1, "rollback")).contains("had DOMAIN=shop.test", "--accept changed-variable");
+		run(0, "rollback", "--accept", "changed-variable");
 		assertThat(inWeb("cut -c1-3 /built")).isEqualTo("one");
 
 		assertThat(run(0, "secret", "ls")).containsPattern("DOMAIN .* new.test");

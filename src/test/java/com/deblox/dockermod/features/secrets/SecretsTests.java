@@ -116,6 +116,12 @@ class SecretsTests {
 	}
 
 	@Test
+	void concealerLeavesTheNameOfTheProject() {
+		set(new SecretName("ann", "mastodon", "DB_USER"), "mastodon");
+		assertThat(this.store.concealer("ann", "mastodon").apply("mastodon-db-1")).isEqualTo("mastodon-db-1");
+	}
+
+	@Test
 	void bothSidesOfASplitKeepTheirVersions() {
 		Secret here = set(KEY, "here");
 		Secret there = new SecretStore(new MemoryMap<Secret>().map, SELF,

@@ -60,7 +60,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		DeployPlan plan = this.checker.load(call.project(), request, context);
 		checkStorage(plan, context);
 		askFeatures(plan, context);
-		checkBranch(plan, context);
+		checkOrigin(plan, context);
 		if (!request.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
 		}
@@ -86,7 +86,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	public DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
 		DeployRun run = load(call.project(), this.reader.read(call), call.context(), progress);
 		askFeatures(run.plan(), run.context());
-		checkBranch(run.plan(), run.context());
+		checkOrigin(run.plan(), run.context());
 		markPresentDangers(run.plan(), run.context());
 		checkBuilt(run);
 		checkAccepted(run);
@@ -123,8 +123,12 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 		}
 	}
 
-	private void checkBranch(DeployPlan plan, RequestContext context) {
+	/** Checks what only a push or a rollback can bring. */
+	private void checkOrigin(DeployPlan plan, RequestContext context) {
 		this.ofBranch.report(plan, context.caller(), (deploy) -> readModel(deploy, context));
+		this.history.find(plan.project(), plan.request().isRestart() ? null : plan.request().rollbackTo())
+			.ifPresent((target) -> new ChangedVariables(plan, this.checker.secretsOf(plan.project(), null))
+				.report(target));
 	}
 
 	private void markPresentDangers(DeployPlan plan, RequestContext context) {

@@ -212,7 +212,7 @@ public final class DraftChecker {
 		return chosen;
 	}
 
-	private Map<String, Secret> secretsOf(ProjectId project, @Nullable String original) {
+	Map<String, Secret> secretsOf(ProjectId project, @Nullable String original) {
 		Map<String, Secret> all = new LinkedHashMap<>(this.secrets.of(project.owner(), project.name()));
 		if (original != null) {
 			this.secrets.of(project.owner(), original).forEach(all::putIfAbsent);
