@@ -19,6 +19,8 @@ public enum FindingKind {
 
 	WRITTEN_FILE(Level.CHANGE, Stake.DATA, "A service would lose what it has written into a mounted file."),
 
+	SHARED_VOLUME(Level.CHANGE, Stake.DATA, "A service would begin to use a volume of another project."),
+
 	OTHER_PROJECT(Level.CHANGE, Stake.DATA,
 			"The files seem to be those of another project, or come from another folder of its host."),
 
@@ -33,6 +35,9 @@ public enum FindingKind {
 			"A deploy by hand has other compose files or env files than the pushes to the project's branch."),
 
 	LOST_VARIABLE(Level.CHANGE, Stake.SETTINGS, "A variable would lose or change a value that the files do not have."),
+
+	INACTIVE_SERVICE(Level.CHANGE, Stake.SETTINGS,
+			"A push would leave a service on its old version, because its profile is off now."),
 
 	CHANGED_VARIABLE(Level.CHANGE, Stake.SETTINGS,
 			"A rollback would run with a variable that has changed since its deploy."),

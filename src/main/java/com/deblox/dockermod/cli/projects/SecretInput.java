@@ -141,6 +141,11 @@ final class SecretInput {
 		}
 		try (InputStream in = (file != null) ? Files.newInputStream(file) : environment.in()) {
 			byte[] value = in.readNBytes(MOST_BYTES);
+			if (value.length == 0) {
+				throw new CommandException(ExitStatus.FAILED, "The value of " + name
+						+ " is empty: give it one on standard input, or with --file. For an empty variable, write --plain "
+						+ name + "=");
+			}
 			return SecretPrompt.isTerminal(file, environment) ? SecretPrompt.checkWhole(value) : value;
 		}
 		catch (IOException ex) {

@@ -58,7 +58,7 @@ final class PlacementMetrics {
 		FunctionCounter.builder("dockermod.placement.refusals", count, LongAdder::sum)
 			.description("Nodes that a filter excluded for a new container. `filter` is `asked-for`, `up`, "
 					+ "`registered` or `draining`. These appear once they have excluded a node: `constraint`, "
-					+ "`affinity`, `platform`, `container`, `volume`, `replaced`, `project`, `network`, `overlay`, "
+					+ "`affinity`, `platform`, `cpus`, `container`, `volume`, `replaced`, `project`, `network`, `overlay`, "
 					+ "`address`, `folder`, `guard`, `port`, `disk`, `reservation`, `testcontainers`")
 			.tag("filter", filter)
 			.register(registry);

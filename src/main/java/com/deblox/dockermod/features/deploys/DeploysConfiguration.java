@@ -60,12 +60,12 @@ import org.springframework.context.annotation.Import;
 		CallReader.class, DeployChecks.class, BranchChecks.class, JournalEntries.class, Rollouts.class,
 		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
 		DeployDispatch.class, DeployPreparation.class, DeploySequence.class, RestoreSequence.class,
-		ServicePlacement.class, CutOffHostsCheck.class, CpuCheck.class, SpreadNetworkCheck.class,
-		HostGatewayCheck.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
-		LostInputs.class, FailedDeploys.class, UnacceptedDangers.class, HistoryImages.class, UnspreadServices.class,
-		SharedDataFolders.class, TaskImages.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
-		DeployList.class, PurgePlanner.class, PurgeSequence.class, RecordsTransfer.class,
-		ComposeFilter.Services.class })
+		ServicePlacement.class, CutOffHostsCheck.class, CpuCheck.class, SharedVolumeCheck.class,
+		SpreadNetworkCheck.class, HostGatewayCheck.class, DeploySettlement.class, DeployedFiles.class,
+		DeployRecovery.class, LastDeploys.class, LostInputs.class, FailedDeploys.class, UnacceptedDangers.class,
+		HistoryImages.class, UnspreadServices.class, SharedDataFolders.class, TaskImages.class, DeployPulls.class,
+		DeployAdmission.class, NetworkChanges.class, DeployList.class, PurgePlanner.class, PurgeSequence.class,
+		RecordsTransfer.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

@@ -190,6 +190,14 @@ class StoredValuesTests {
 	}
 
 	@Test
+	void setWithAnEmptyInputEmptiesNoValue() throws IOException {
+		CommandResult result = this.user.run("secret", "set", "-p", "shop", "--plain", "KEY", "--file",
+				this.user.write("empty", "").toString());
+		assertThat(result.err()).contains("is empty", "--plain KEY=");
+		assertThat(this.user.node.requests).noneMatch((request) -> request.startsWith("PUT"));
+	}
+
+	@Test
 	void setAsksForThePathOfAFileThatTwoProjectsCanMean() throws IOException {
 		this.user.write("compose.yaml", "");
 		this.user.write("api/docker-compose.yml", "");

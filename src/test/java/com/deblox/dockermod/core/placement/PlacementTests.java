@@ -125,9 +125,9 @@ class PlacementTests {
 		spec.putArray("Env").add("affinity:image!=other");
 		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
 		assertThat(this.cluster.placement.candidates(order).filters()).extracting(PlacementFilter::name)
-			.containsOnly("asked-for", "up", "registered", "draining", "testcontainers", "platform", "container",
-					"volume", "constraint", "affinity", "network", "overlay", "address", "guard", "port", "reservation",
-					"disk");
+			.containsOnly("asked-for", "up", "registered", "draining", "testcontainers", "platform", "cpus",
+					"container", "volume", "constraint", "affinity", "network", "overlay", "address", "guard", "port",
+					"reservation", "disk");
 	}
 
 	@Test

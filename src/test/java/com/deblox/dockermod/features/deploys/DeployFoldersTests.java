@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DeployFoldersTests {
 
 	private static final List<String> FOLDERS = List.of("extensions", "runs", "history", "containers", "request",
-			"plan", "files", "checks", "journal", "rollout", "settlement", "purge", "oneoffs", "deploys");
+			"plan", "files", "checks", "journal", "rollout", "settlement", "purge", "oneoffs", "replicas", "deploys");
 
 	private static final String FEATURE = DeploySequence.class.getPackageName();
 

@@ -11,35 +11,16 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.features.deploys.DeployLab;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
-import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.MissingNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A push to a real git server deploys a project. */
-class GitLabTests extends LabTests {
-
-	private static final String COMPOSE = """
-			services:
-			  web:
-			    image: busybox
-			    command: [sh, -c, 'sleep 1000']
-			    stop_signal: SIGKILL
-			    volumes: ['./page:/page:ro']
-			    healthcheck: {test: '! grep bad /page', interval: 700ms, retries: 2, start_period: 1ms}
-			""";
-
-	private static final String IDLE = "image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: 'true', interval: 1s}";
+class GitLabTests extends AbstractGitLabTests {
 
 	/** Prints its requests, and tunnels each to one server. */
 	private static final String PROXY = """
@@ -58,33 +39,6 @@ class GitLabTests extends LabTests {
 			  exit;
 			}
 			""";
-
-	@TempDir
-	Path folder;
-
-	private GitServer server;
-
-	@BeforeEach
-	void serve() throws IOException {
-		// other classes leave logs of a project with this name
-		purge();
-		this.server = GitServer.forLab(this.folder);
-		Files.writeString(this.server.file("app/compose.yaml"), COMPOSE);
-	}
-
-	@AfterEach
-	void clean() {
-		this.server.close();
-		repair();
-		purge();
-	}
-
-	private static void purge() {
-		for (String owner : List.of("-", "alice")) {
-			node1.send("DELETE", "/cluster/git/shop?owner=" + owner);
-			Dockermod.run(node1, "projects", "purge", "shop", "--owner", owner, "--volumes", "--yes");
-		}
-	}
 
 	@Test
 	void pushDeploysOnceAndFailedBuildIsAProblemAndRollbackPauses() throws IOException {
@@ -348,110 +302,6 @@ class GitLabTests extends LabTests {
 	}
 
 	@Test
-	void guardsLetAPushAddAPrivilegeOnlyOnceItIsAccepted() throws IOException {
-		connect("node2");
-		String commit = this.server.push("app/compose.yaml", COMPOSE + "    cap_add: [NET_ADMIN]\n");
-		Dockermod objected = run(1, "git", "check");
-		assertThat(objected.out()).contains("The service web would get cap_add: NET_ADMIN");
-		assertThat(objected.err()).contains("git check --accept host-access --commit " + commit);
-		assertThat(branch().at("/objections/host-access").asString()).contains("NET_ADMIN");
-		assertThat(DeployLab.docker("inspect", "shop-web-1")).doesNotContain("NET_ADMIN");
-		run(0, "git", "check", "--accept", "host-access", "--commit", commit);
-		assertThat(DeployLab.docker("inspect", "shop-web-1")).contains("NET_ADMIN");
-		this.server.push("app/page", "two");
-		run(0, "git", "check");
-		assertThat(inWeb("cat /page")).isEqualTo("two");
-	}
-
-	@Test
-	@Tag("release-variants")
-	void guardsNameEachSettingThatAUserWouldBeRefused() throws IOException {
-		connect("node1");
-		List<String> first = DeployLab.containers();
-		String seen = this.server.push("app/compose.yaml", COMPOSE + "    privileged: true\n");
-		assertThat(run(1, "git", "check").out()).contains("privileged: true");
-		this.server.push("app/compose.yaml",
-				"""
-						services:
-						  web: {%1$s, volumes: ['%2$s:/host', './data:/data', 'plain:/plain', 'bound:/bound'], networks: [default, lan]}
-						  task: {%1$s, profiles: [tools], pid: host, post_start: [{command: id, privileged: true}]}
-						volumes: {plain: {}, bound: {driver_opts: {type: none, o: bind, device: '%2$s'}}}
-						networks: {lan: {driver: macvlan}}
-						"""
-					.formatted(IDLE, this.folder));
-		assertThat(run(1, "git", "check", "--accept", "host-access", "--commit", seen).err())
-			.contains("Nothing is accepted");
-		run(1, "git", "check");
-		assertThat(branch().at("/objections/host-access").asString().lines()).satisfiesExactly(
-				(line) -> assertThat(line).contains("task would get pid: host"),
-				(line) -> assertThat(line).contains("post_start with privileged"),
-				(line) -> assertThat(line).contains("path " + this.folder + ", for writing"),
-				(line) -> assertThat(line).contains("the volume bound"),
-				(line) -> assertThat(line).contains("the network lan"));
-		assertThat(DeployLab.containers()).isEqualTo(first);
-	}
-
-	@Test
-	@Tag("release-variants")
-	void guardsKeepTheFilesOfDevelopersOutUnlessTheyAreChosen() throws IOException {
-		Files.writeString(this.server.file("app/compose.override.yaml"), "services: {web: {environment: [DEBUG=1]}}\n");
-		this.server.push("app/page", "one");
-		String url = this.server.serveSsh();
-		run(1, "git", "connect", url, "--path", "app");
-		String key = branch().path("deployKey").asString();
-		assertThat(run(1, "git", "connect", url, "--path", "app").out()).as("the repository lacks it").contains(key);
-		this.server.allow(key);
-		Dockermod unchosen = run(1, "git", "connect", url, "--path", "app");
-		assertThat(unchosen.out()).doesNotContain(key, "SHA256:")
-			.contains("'dockermod git connect " + url + " --path=app -p shop -f compose.yaml'");
-		assertThat(DeployLab.containers()).isEmpty();
-		assertThat(run(0, "git", "connect", url, "--path=app", "-f", "compose.yaml").out()).doesNotContain(key);
-		assertThat(inWeb("echo x$DEBUG")).isEqualTo("x");
-
-		Path checkout = this.server.repository().resolve("app");
-		DeployLab laptop = new DeployLab(checkout, node1);
-		assertThat(laptop.tryDeploy("-p", "shop", "--from-checkout").err()).contains("compose.override.yaml",
-				"with --file=compose.yaml", "--accept other-files");
-		assertThat(branch().path("paused").asBoolean()).isFalse();
-		laptop.deploy("-p", "shop", "--from-checkout", "-f", checkout.resolve("compose.yaml").toString());
-
-		run(0, "git", "connect", url, "--path=app", "-f", "compose.yaml", "-f", "compose.override.yaml");
-		assertThat(inWeb("echo x$DEBUG")).isEqualTo("x1");
-	}
-
-	@Test
-	@Tag("release-variants")
-	void guardsStopAnOverrideFileThatAppearsAndAFileThatWouldNotArrive() throws IOException {
-		Files.writeString(this.server.file("app/public/.gitkeep"), "");
-		String writable = COMPOSE.replace("'./page:/page:ro'", "'./page:/page:ro', './public:/public'");
-		Files.writeString(this.server.file("app/compose.yaml"), writable);
-		connect("node1");
-		Path onHost = Path.of(DeployLab.docker("inspect", "-f",
-				"{{range .Mounts}}{{if eq .Type \"bind\"}}{{.Source}}{{end}}{{end}}", "shop-web-1"));
-		try {
-			this.server.push("app/compose.override.yml", "services: {web: {environment: [DEBUG=1]}}\n");
-			assertThat(run(1, "git", "check").err()).contains("--accept override-file");
-			assertThat(problem("git-failed").path("output").asString()).contains("-f compose.yaml' leaves it out");
-			Files.delete(this.server.file("app/compose.override.yml"));
-
-			this.server.push("app/public/index", "one");
-			assertThat(run(1, "git", "check").out()).contains("No service would get your version of public/index");
-			inWeb("printf one >/public/index");
-			run(0, "git", "check", "--again");
-			this.server.push("app/public/index", "two");
-			assertThat(run(1, "git", "check").err()).contains("--accept undelivered-file");
-			this.server.push("app/page", "a later commit");
-			assertThat(run(1, "git", "check").out()).contains("your version of public/index");
-			this.server.push("app/compose.yaml", writable.replace("/public'", "/public:ro'"));
-			run(0, "git", "check", "--accept", "empty-storage", "--commit", this.server.git("rev-parse", "HEAD"));
-			assertThat(inWeb("cat /public/index")).isEqualTo("two");
-		}
-		finally {
-			FileSystemUtils.deleteRecursively(onHost);
-		}
-	}
-
-	@Test
 	@Tag("release-variants")
 	void fixOfAFailedFirstCommitDeploysAndItsIdleBranchWritesNothing() throws IOException {
 		Files.writeString(this.server.file("app/compose.yaml"), COMPOSE + "    entrypoint: [/missing]\n");
@@ -484,44 +334,6 @@ class GitLabTests extends LabTests {
 			times.add(Files.getLastModifiedTime(lab.folder().resolve(node).resolve("git")).toString());
 		}
 		return times;
-	}
-
-	private void connect(String home) throws IOException {
-		this.server.push("app/page", "one");
-		run(1, "git", "connect", this.server.serveSsh(), "--path", "app", "--on", home);
-		assertThat(run(1, "projects", "purge").err()).contains("git disconnect");
-		this.server.allow(branch().path("deployKey").asString());
-		run(0, "git", "check");
-	}
-
-	private static void awaitDeploy(String commit) {
-		await(150).untilAsserted(() -> assertThat(run(0, "git", "check").out()).contains(commit));
-	}
-
-	private static Dockermod run(int status, String... words) {
-		Dockermod result = Dockermod.run(node1,
-				Stream.concat(Stream.of(words), Stream.of("-p", "shop")).toArray(String[]::new));
-		assertThat(result.status()).as(result.toString()).isEqualTo(status);
-		return result;
-	}
-
-	private static JsonNode branch() {
-		return node1.send("GET", "/cluster/git").json().at("/branches/0");
-	}
-
-	private static JsonNode problem(String kind) {
-		return node1.send("GET", "/cluster/problems")
-			.json()
-			.path("problems")
-			.valueStream()
-			.filter((one) -> one.path("kind").asString().equals(kind)
-					&& one.path("project").asString("").equals("shop"))
-			.findFirst()
-			.orElse(MissingNode.getInstance());
-	}
-
-	private static String inWeb(String command) {
-		return DeployLab.docker("exec", "shop-web-1", "sh", "-c", command);
 	}
 
 }

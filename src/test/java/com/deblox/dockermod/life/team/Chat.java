@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import com.sun.net.httpserver.HttpExchange;
@@ -39,7 +40,8 @@ final class Chat implements AutoCloseable {
 	void connect() {
 		String address = LabTests.node1.address().replaceFirst("\\.\\d+$", MACHINE);
 		try {
-			HttpServer started = HttpServer.create(new InetSocketAddress(address, 0), 0, "/", this::receive);
+			HttpServer started = HttpServer.create(new InetSocketAddress(address, TestPorts.reserve()), 0, "/",
+					this::receive);
 			started.start();
 			this.server = started;
 			Dockermod set = this.terminal.run(LabTests.node1,

@@ -1,8 +1,10 @@
 package com.deblox.dockermod.features.deploys.checks;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.core.rights.RightsFilter;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -36,11 +38,30 @@ public record BranchChecks(FollowedBranches branches, RightsFilter rights, Deplo
 			return;
 		}
 		files.reportPush();
+		last.ifPresent((deploy) -> reportInactive(plan, deploy));
 		if (caller.isAdmin()) {
 			new PushedSettings(this.rights, plan.project(), plan.findings()).report(
 					new PushedSettings.Version(plan.model(), request.draft().files()),
 					() -> last.flatMap((deploy) -> models.apply(deploy)
 						.map((model) -> new PushedSettings.Version(model, deploy.files()))));
+		}
+	}
+
+	/** Compose leaves a service alone whose profile is off, so no push would reach it. */
+	private static void reportInactive(DeployPlan plan, Deploy last) {
+		for (String service : last.services()) {
+			List<String> running = plan.containers()
+				.getOrDefault(service, List.of())
+				.stream()
+				.filter((row) -> row.status().equals("running"))
+				.map(ContainerSummary::name)
+				.toList();
+			if (plan.model().keeps(service) && !running.isEmpty()) {
+				plan.findings()
+					.report(FindingKind.INACTIVE_SERVICE, "The profile of the service " + service
+							+ " is off now, so it would go on with its old version: switch that profile on again, or run 'docker rm -f "
+							+ String.join(" ", running) + "'.");
+			}
 		}
 	}
 

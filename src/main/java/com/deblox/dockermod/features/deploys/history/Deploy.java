@@ -1,11 +1,12 @@
 package com.deblox.dockermod.features.deploys.history;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -111,12 +112,9 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 	/** Returns the names of its services, without the tasks, sorted. */
 	public List<String> services() {
-		return Stream.of(this.images.keySet(), this.waiting, described().services().keySet())
-			.flatMap(Collection::stream)
-			.filter((name) -> !this.tasks.contains(name))
-			.distinct()
-			.sorted()
-			.toList();
+		Set<String> names = new TreeSet<>(this.waiting);
+		List.of(this.images, described().services()).forEach((named) -> names.addAll(named.keySet()));
+		return names.stream().filter((name) -> !this.tasks.contains(name)).toList();
 	}
 
 	/** Returns the node that has run this deploy, while it has a journal. */
