@@ -38,10 +38,6 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 
 	private static final Pattern UNSET = Pattern.compile("The \\\\?\"(\\w+)\\\\?\" variable is not set");
 
-	/** The node's compose prints the warnings about a project, too. */
-	private static final Consumer<String> IGNORED = (warnings) -> {
-	};
-
 	/**
 	 * Like compose, this keeps the shell's path to the current folder, because a symbolic
 	 * link in it can give the project its name.
@@ -87,7 +83,7 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 	JsonNode config(List<String> flags, String... options) {
 		ProcessBuilder command = command(flags, "config", "--format", "json");
 		command.command().addAll(List.of(options));
-		return read(command, "", IGNORED);
+		return read(command, "", LocalCompose::ignore);
 	}
 
 	/**
@@ -113,6 +109,10 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 				(warnings) -> refuseUnset(envFile, warnings)));
 	}
 
+	private static void ignore(String warnings) {
+		// the node's compose prints those about a project, too
+	}
+
 	private static void refuseUnset(Path envFile, String warnings) {
 		Matcher unset = UNSET.matcher(warnings);
 		if (unset.find()) {
@@ -124,7 +124,7 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 
 	/** Returns the model of a compose file whose only service is {@code probe}. */
 	JsonNode probe(List<String> flags, ObjectNode file) {
-		return probe(flags, file, IGNORED);
+		return probe(flags, file, LocalCompose::ignore);
 	}
 
 	private JsonNode probe(List<String> flags, ObjectNode file, Consumer<String> warnings) {

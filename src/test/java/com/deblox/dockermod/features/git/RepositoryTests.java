@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -291,7 +292,7 @@ class RepositoryTests extends AbstractFollowingTests {
 		Files.writeString(this.server.file("app/errors"), warning.repeat(20) + "invalid spec:\n  :/data\n");
 		this.server.push(".gitattributes", "page filter=crypt\n");
 		assertRefused("app/page (filter=crypt)");
-		assertThat(this.store.get(SHOP.projectName()).check().attempt().output())
+		assertThat(Objects.requireNonNull(this.store.get(SHOP.projectName()).check().attempt()).output())
 			.containsOnlyOnce("Warning: The \"UPLOAD\" variable is not set.\n")
 			.contains("invalid spec:\n  :/data\n")
 			.doesNotContain("level=");

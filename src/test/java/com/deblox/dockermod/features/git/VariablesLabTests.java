@@ -91,8 +91,7 @@ class VariablesLabTests extends LabTests {
 		Files.writeString(this.server.file(".env"), "PASSWORD=" + MARK + "-of-laptop\nCOMPOSE_PROFILES=debug\n");
 		run(0, "secret", "set", "--plain", "TAG=two", "DOMAIN=new.test");
 		run(0, "secret", "rm", "PASSWORD");
-		assertThat(run(0, "deploy", "--from-checkout", "--project-directory",
-				this.server.file(".env").getParent().toString()))
+		assertThat(run(0, "deploy", "--from-checkout", "--project-directory", this.server.repository().toString()))
 			.contains("Your .env does not count", "token ***");
 		assertThat(describeWeb()).isEqualTo("shop-web:two new.test");
 		assertThat(inWeb("cut -c1-3 /built; echo ${PASSWORD-unset}")).isEqualTo("two\nunset");
