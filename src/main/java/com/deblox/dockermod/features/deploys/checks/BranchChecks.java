@@ -6,6 +6,7 @@ import java.util.function.Function;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.findings.FindingKind;
 import com.deblox.dockermod.core.rights.RightsFilter;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.extensions.FollowedBranches;
