@@ -125,8 +125,9 @@ class PushGuardsLabTests extends AbstractGitLabTests {
 	void profileThatIsSwitchedOffObjectsWhileItsServiceRuns() throws IOException {
 		Files.writeString(this.server.file("app/compose.yaml"),
 				COMPOSE + "  worker: {profiles: [worker], " + IDLE + "}\n");
-		run(0, "secret", "set", "--plain", "COMPOSE_PROFILES=worker");
 		connect("node1");
+		run(0, "secret", "set", "--plain", "COMPOSE_PROFILES=worker");
+		run(0, "git", "check", "--again");
 		run(0, "secret", "remove", "COMPOSE_PROFILES");
 		this.server.push("app/page", "two");
 		assertThat(run(1, "git", "check").out()).contains("inactive-service", "'docker rm -f shop-worker-1'");
