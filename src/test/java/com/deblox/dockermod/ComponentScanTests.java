@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ComponentScanTests {
 
+	@Slow
 	@Test
 	void scanFindsEachComponentOfTheMainCode() {
 		assertThat(scan(DockerModApplication.COMPONENTS))

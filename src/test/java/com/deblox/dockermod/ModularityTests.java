@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 /**
  * The rules of the tree: its areas, their direction, and the names of its classes.
  */
+@Slow
 class ModularityTests {
 
 	/** An area uses only itself and those before it. */

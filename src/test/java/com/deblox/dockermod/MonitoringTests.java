@@ -45,6 +45,7 @@ import static org.awaitility.Awaitility.await;
  * The monitoring of a whole node without its daemon: the metrics that it exports, their
  * documentation, and who may read them.
  */
+@Slow
 class MonitoringTests implements ReleasedNodeContract, SecondUserContract {
 
 	private static final String CALLER = "a-token-of-callers";
@@ -129,7 +130,6 @@ class MonitoringTests implements ReleasedNodeContract, SecondUserContract {
 		assertThat(samples).allSatisfy((name) -> assertThat(name).containsPattern("^(dockermod|jvm|process|system)_"));
 	}
 
-	@Slow
 	@Test
 	void metricsWhenPathsDifferAddNoSeries() {
 		send("POST", "/", CALLER, "{\"action\":\"nobody-knows\"}");

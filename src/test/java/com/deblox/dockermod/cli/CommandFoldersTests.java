@@ -5,6 +5,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import org.junit.jupiter.api.Test;
 
+import com.deblox.dockermod.Slow;
+
+@Slow
 class CommandFoldersTests {
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()

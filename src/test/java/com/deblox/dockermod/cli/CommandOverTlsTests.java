@@ -12,6 +12,7 @@ import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.server.security.Keytool;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for commands over TLS, with a certificate from a private CA.
  */
+@Slow
 class CommandOverTlsTests {
 
 	@TempDir

@@ -99,6 +99,7 @@ class DockerModCommandTests {
 			.containsOnlyKeys("logs");
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			lgos web         | There is no command 'lgos': did you mean 'logs'?
@@ -126,6 +127,7 @@ class DockerModCommandTests {
 		assertThat(out.toString(StandardCharsets.UTF_8)).contains("CONTAINER ID", "nginx", "\"total\" : 1");
 	}
 
+	@Slow
 	@Test
 	void helpPrintsSameAsOption() {
 		assertThat(CommandResult.at(this.node, "help")).isEqualTo(CommandResult.at(this.node, "--help"));
@@ -138,6 +140,7 @@ class DockerModCommandTests {
 						+ "leave\n");
 	}
 
+	@Slow
 	@Test
 	void manualDescribesCommandsOptionsVariablesAndStatuses() {
 		String page = CommandResult.at(this.node, "manual").out();
@@ -166,6 +169,7 @@ class DockerModCommandTests {
 		assertThat(CommandResult.at(this.node, "version")).isEqualTo(result);
 	}
 
+	@Slow
 	@Test
 	void runWhenCommandOrOptionIsUnknownFails() {
 		CommandResult command = CommandResult.at(this.node, "fly");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.help.CommandHelp;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +69,7 @@ class DryRunTests {
 		return CommandResult.at(this.node, command.split(" ", -1));
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			update shop                          | 0 | shop-web-1 on node1 would get the newer image of a:1.

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPInputStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.BackupTrailer;
 import com.deblox.dockermod.cli.connection.KnownServers;
 import com.deblox.dockermod.cli.connection.Login;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The command keeps the released flags, and reads the files of released commands. */
 class ReleasedCommandTests {
 
+	@Slow
 	@Test
 	void commandsAndFlagsExist(@TempDir Path home) throws IOException {
 		Released.assertListed("commands",

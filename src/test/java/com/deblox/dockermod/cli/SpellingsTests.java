@@ -8,6 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What users can type for a command, and what they are told if there is none. */
@@ -30,6 +32,7 @@ class SpellingsTests {
 		this.node.close();
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
@@ -82,6 +85,7 @@ class SpellingsTests {
 		assertThat(this.node.requests + result.out() + result.err()).contains(meaning);
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			backup shop --stop                         | backups

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -126,6 +128,7 @@ class AotCacheTests {
 		assertThat(failure()).doesNotExist();
 	}
 
+	@Slow
 	@Test
 	void trialWhenItHangsIsEnded() throws Exception {
 		this.jvm.becomes("sleep 300");

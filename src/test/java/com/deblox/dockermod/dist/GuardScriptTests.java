@@ -20,6 +20,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -66,6 +68,7 @@ class GuardScriptTests {
 		Files.deleteIfExists(this.cgroup);
 	}
 
+	@Slow
 	@Test
 	void guardWhenLeaseEndsKillsAndNeverOpensThatTermAgain() throws Exception {
 		start();
@@ -110,6 +113,7 @@ class GuardScriptTests {
 		assertStaysClosed(FIRST + FOREVER, FIRST);
 	}
 
+	@Slow
 	@Test
 	void guardWhenLineIsNoOpenLeaseStaysClosed() throws Exception {
 		start();
@@ -133,6 +137,7 @@ class GuardScriptTests {
 		await(() -> !late.isAlive());
 	}
 
+	@Slow
 	@Test
 	void guardWhenFolderHasOneRefuses() throws Exception {
 		start();

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -32,6 +34,7 @@ class QuickRunScriptTests {
 	@TempDir
 	private Path clone;
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			true                                  | ''

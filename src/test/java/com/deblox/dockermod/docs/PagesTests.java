@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.docs.Links.Link;
 import com.deblox.dockermod.docs.Page.Fence;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,7 @@ class PagesTests {
 		assertThat(found).containsAll(pages().map(Page::path).toList());
 	}
 
+	@Slow
 	@Test
 	void everyPageThatTheSourcesNameExists() throws IOException {
 		Pattern named = Pattern.compile("\\b(docs/[a-z/-]+\\.md)(?:#([a-z-]+))?");

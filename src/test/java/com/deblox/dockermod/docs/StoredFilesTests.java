@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -45,6 +47,7 @@ class StoredFilesTests {
 		assertThat(named).as("the table of files in docs/reference/stored-files.md").containsAll(stored);
 	}
 
+	@Slow
 	@Test
 	void onlyKnownClassesChooseTheirOwnPath() {
 		Pattern ownPath = Pattern.compile("new DurableFile\\(|\"(STATE|CACHE)_DIRECTORY\"|\\.remembered\\(\\)");

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.StringUtils;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -38,6 +40,7 @@ class FuzzTargetsTests {
 			.toList();
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@MethodSource("targets")
 	void propertyHoldsForKeptInputsAndTheirMutations(String name) throws Exception {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -259,6 +260,7 @@ class DaemonConnectionsTests {
 		assertThat(calls).allMatch((call) -> call.join().equals("{}"));
 	}
 
+	@Slow
 	@Test
 	void sendByManyThreadsReturnsToEachItsOwnHead() {
 		this.daemon

@@ -20,6 +20,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.settings.WrongSettingException;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A daemon on TCP that shows a certificate, and asks for one, as with
  * {@code dockerd --tlsverify}.
  */
+@Slow
 class DaemonWithTlsTests {
 
 	@TempDir

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -79,6 +80,7 @@ class DeadlineStreamTests {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(stream::read).withMessageContaining("50 ms");
 	}
 
+	@Slow
 	@Test
 	void readWithoutATimeLimitWhenDaemonHangsEnds() {
 		DeadlineStream stream = stream(new BrokenOnceReleased(), Deadline.untilCallerLeaves());

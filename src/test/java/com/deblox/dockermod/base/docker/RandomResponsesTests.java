@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 
 import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ class RandomResponsesTests {
 	@TempDir
 	Path folder;
 
+	@Slow
 	@Test
 	void executeReturnsWhatWasSentOrFails() {
 		try (FakeDaemon daemon = FakeDaemon.onSocket(this.folder);

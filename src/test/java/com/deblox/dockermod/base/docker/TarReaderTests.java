@@ -67,6 +67,7 @@ class TarReaderTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void nextWhenHeaderIsDamagedThrowsOnlyIoExceptions() throws IOException {
 		int refused = 0;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Random;
 
 import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,7 @@ class ConnectionOwnerTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void readWhenAnswerIsAnyBytesIsAnOwnerOrAnError() {
 		long seed = QuickRun.seed();

@@ -117,6 +117,7 @@ class WrongSettingsTests {
 		assertSaid(failure, sentence.replace("FILE", file.toString()), StartFailureReporter.WRONG_SETTING, output);
 	}
 
+	@Slow
 	@Test
 	void startWhenTheKeyStoreIsMissingEndsWithOneSentence(CapturedOutput output) {
 		Throwable failure = start(node(), "--server.ssl.key-store=/nowhere.p12",
@@ -141,6 +142,7 @@ class WrongSettingsTests {
 				StartFailureReporter.WRONG_SETTING, output);
 	}
 
+	@Slow
 	@Test
 	void startWhenTheMembersPortIsInUseIsATemporaryFailure(CapturedOutput output) throws IOException {
 		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
@@ -153,6 +155,7 @@ class WrongSettingsTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void startWhenTheServersPortIsInUseIsATemporaryFailure(CapturedOutput output) throws IOException {
 		try (ServerSocket taken = new ServerSocket(TestPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
@@ -178,6 +181,7 @@ class WrongSettingsTests {
 		assertThat(failure != null).isEqualTo(refused);
 	}
 
+	@Slow
 	@Test
 	void mainWhenASettingIsWrongExitsWith78() throws IOException, InterruptedException {
 		Path said = this.folder.resolve("said");

@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -68,6 +70,7 @@ class StateFilesTests {
 		assertThat(this.folder.resolve("newest")).hasContent("new");
 	}
 
+	@Slow
 	@Test
 	void owedFilesOfAFolderAreOneFailureAndHaveALimit() throws IOException {
 		Path obstacle = Files.createFile(this.folder.resolve("records"));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +41,7 @@ class TokenFilesTests {
 				Files.write(this.folder.resolve("token"), content).toString());
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
 	void tokenIsFoundInEveryForm(String charset) throws IOException {

@@ -7,6 +7,9 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.junit.jupiter.api.Test;
 
+import com.deblox.dockermod.Slow;
+
+@Slow
 class BackupClassesTests {
 
 	private static final String FOLDER = BackupsCommand.class.getPackageName();

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,7 @@ class ClusterRestoreTests {
 		this.cluster.close();
 	}
 
+	@Slow
 	@Test
 	void restoreBringsAllBackAndItsRepetitionKeepsNewData() {
 		assertThat(this.host.run(0, RESTORE + " --dry-run")).containsPattern("shop .* new +would be restored");
@@ -61,6 +63,7 @@ class ClusterRestoreTests {
 		assertThat(this.cluster.projects).containsEntry("shop", "new orders");
 	}
 
+	@Slow
 	@Test
 	void restoreThatLosesItsNodeAtAnyRequestIsFinishedByItsRepetition() {
 		this.host.run(0, RESTORE);
@@ -92,6 +95,7 @@ class ClusterRestoreTests {
 		this.host.run(0, RESTORE + unreported.map(" --skip "::concat).orElse(""));
 	}
 
+	@Slow
 	@Test
 	void repetitionTakesTheSameBackupsAlthoughANightHasSavedAnEmptyNamesake() {
 		this.cluster.refused.add("shop");
@@ -118,6 +122,7 @@ class ClusterRestoreTests {
 		assertThat(this.cluster.awaited).containsExactly("shop");
 	}
 
+	@Slow
 	@Test
 	void restoresNameTheNewerBackupThatTheyPassOver() {
 		this.lost.projects.put("shop", "newer orders");

@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.BackupSubject;
 import com.deblox.dockermod.cli.backups.archives.BackupContents;
@@ -107,6 +108,7 @@ class ReleasedRepositoryTests {
 		});
 	}
 
+	@Slow
 	@Test
 	void planTakesTheLastCompleteBackupOfWhatTheClusterHad() throws IOException {
 		for (Sample sample : Released.samples("cluster-backup")) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.containers;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.ExitStatus;
 import com.deblox.dockermod.cli.FakeNode;
@@ -51,6 +52,7 @@ class FailoverCommandTests {
 		assertThat(run("restarts other").status()).isEqualTo(ExitStatus.FAILED);
 	}
 
+	@Slow
 	@Test
 	void forceAndForgetNeedOneName() {
 		this.node.json("/cluster/restarts/db/force", "{\"dockerInstance\": \"node3\", \"containerId\": \"abc\"}")

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.ErrorCause;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
@@ -51,6 +52,7 @@ class MoveCommandTests {
 		this.node.close();
 	}
 
+	@Slow
 	@Test
 	void movePrintsThePartsFewLinesOfProgressAndTheResult() {
 		lists(1, copying(1, 0));
@@ -92,6 +94,7 @@ class MoveCommandTests {
 		assertThat(result.err()).endsWith("The move was rolled back, and shop stays on node1: shop-db-1 ended?[2J\n");
 	}
 
+	@Slow
 	@Test
 	void moveWhenNodesAreAwayWaitsAndSaysSoOnce() {
 		this.lists.add(HttpExchange::close);
@@ -106,6 +109,7 @@ class MoveCommandTests {
 				"node1 reports the move again.");
 	}
 
+	@Slow
 	@Test
 	void moveWhenTheSourceStaysAwayEndsWithoutAResult() {
 		this.lists.add((exchange) -> FakeNode.answer(exchange, 200,
@@ -177,6 +181,7 @@ class MoveCommandTests {
 		assertThat(requestsForMoves()).allMatch((request) -> request.startsWith("POST"));
 	}
 
+	@Slow
 	@Test
 	void jsonPrintsEachNewStatus() {
 		lists(0, PREPARING);

@@ -38,6 +38,7 @@ class CompletionScriptTests {
 		this.node.close();
 	}
 
+	@Slow
 	@Test
 	void completesCommandsAndOptions() throws Exception {
 		assertThat(complete("d")).containsExactly("deploy", "domains", "doctor", "download");

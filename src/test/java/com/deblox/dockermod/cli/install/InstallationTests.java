@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.install.Plan.Goal;
@@ -76,6 +77,7 @@ class InstallationTests {
 		}
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.output;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,7 @@ class ListOptionsTests {
 		assertThat(this.node.requests).isEmpty();
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource({ "node ls, nodes, nodes, Name", "token ls, tokens, tokens, ID", "share --list, shares, tokens, ID",
 			"move --list, moves, moves, ID", "restarts, restarts, containers, Name", "limits, limits, limits, Owner",

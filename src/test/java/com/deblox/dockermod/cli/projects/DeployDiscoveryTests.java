@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,7 @@ class DeployDiscoveryTests {
 		this.user.close();
 	}
 
+	@Slow(sample = 1)
 	@Test
 	void deployKeepsTheSecretsOfBuildsOnThisMachine() throws IOException {
 		this.user.write("compose.yaml", """
@@ -106,6 +108,7 @@ class DeployDiscoveryTests {
 		assertThat(this.user.deploy("--no-build").status()).isZero();
 	}
 
+	@Slow(sample = 1)
 	@Test
 	void deployFollowsAllReferencesAndSendsOnlyUsedVariables() throws IOException {
 		this.user.write("compose.yaml", """

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Random;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.bytes.Sha256;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LocalSnapshotTests {
 
+	@Slow
 	@Test
 	void oneNewFileChangesAtMostTwoChunks(@TempDir Path folder) throws IOException {
 		Random random = new Random(1);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandResult;
@@ -94,6 +95,7 @@ class StoredValuesTests {
 				"TAG");
 	}
 
+	@Slow(sample = 1)
 	@Test
 	void missingEnvFileComesFromTheClusterInItsPlace() throws IOException {
 		this.user.write("compose.yaml",
@@ -152,6 +154,7 @@ class StoredValuesTests {
 			.doesNotContain("KEY", "dockermod-secret-");
 	}
 
+	@Slow(sample = 1)
 	@Test
 	void buildGetsStoredSecretsOnlyAsSecretsAndItsOutputHidesThem() throws IOException {
 		this.user.write("compose.yaml", """

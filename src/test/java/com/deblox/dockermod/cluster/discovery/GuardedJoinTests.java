@@ -54,6 +54,7 @@ class GuardedJoinTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void startWhenSecretDiffersThrows(CapturedOutput output) {
 		HazelcastInstance member = TestMembers.start("a", null);

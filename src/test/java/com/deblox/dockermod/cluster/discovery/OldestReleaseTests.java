@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.logging.Level;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.settings.TemporaryStartException;
 import com.deblox.dockermod.cluster.hazelcast.LocalMember;
 import com.deblox.dockermod.cluster.hazelcast.TestFaults;
@@ -59,6 +60,7 @@ class OldestReleaseTests {
 		this.members.forEach((member) -> member.getLifecycleService().terminate());
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@NullSource
 	@MethodSource("oldCapabilities")
@@ -88,6 +90,7 @@ class OldestReleaseTests {
 		await().until(() -> old.getCluster().getMembers().size() == 1);
 	}
 
+	@Slow
 	@Test
 	void oldNodeThatMergesIsRefused() {
 		HazelcastInstance current = current("staying", null);

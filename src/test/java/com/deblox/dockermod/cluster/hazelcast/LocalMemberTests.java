@@ -2,6 +2,7 @@ package com.deblox.dockermod.cluster.hazelcast;
 
 import java.util.UUID;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
@@ -26,6 +27,7 @@ class LocalMemberTests {
 		this.oldest.getLifecycleService().terminate();
 	}
 
+	@Slow
 	@Test
 	void trustedLacksASuspectedMember() {
 		HazelcastInstance third = TestMembers.start("c", this.oldest, TestFaults::onlyForcedChanges);

@@ -3,6 +3,7 @@ package com.deblox.dockermod.cluster.hazelcast;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.core.HazelcastInstance;
@@ -36,6 +37,7 @@ class StuckStatesTests {
 		this.oldest.getLifecycleService().terminate();
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void checkWhenPromotionNeverEndedLetsWritesFinish(boolean hasLockedPartitions) {

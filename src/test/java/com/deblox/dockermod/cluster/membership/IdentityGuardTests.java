@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cluster.membership;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -50,6 +51,7 @@ class IdentityGuardTests {
 			.isEqualTo(this.first.hazelcast.getCluster().getLocalMember().getUuid());
 	}
 
+	@Slow
 	@Test
 	void checkWhenOlderNodeHasTheDaemonThrows() {
 		this.first.daemon.isAnother("one-engine");
@@ -80,6 +82,7 @@ class IdentityGuardTests {
 			.isEqualTo(later.hazelcast.getCluster().getLocalMember().getUuid());
 	}
 
+	@Slow
 	@Test
 	void verifyWhenNodeIsRefusedTellsTheOthersAndSendsNothing() {
 		TestNode later = later("a");

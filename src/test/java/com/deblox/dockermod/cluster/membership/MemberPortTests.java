@@ -94,6 +94,7 @@ class MemberPortTests {
 		assertThat(this.a.hazelcast.getLifecycleService().isRunning()).isTrue();
 	}
 
+	@Slow
 	@Test
 	void executeWhenNetworkIsRecordedRevealsNothing() throws IOException {
 		try (RecordingProxy proxy = new RecordingProxy(member(this.a).getAddress().getPort());

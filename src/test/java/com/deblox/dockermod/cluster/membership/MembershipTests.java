@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.NodeName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,6 +52,7 @@ class MembershipTests {
 		assertThat(node.draining()).isFalse();
 	}
 
+	@Slow
 	@Test
 	void stateWhenDaemonStopsAndStartsFollows() {
 		b.daemon.isGone(true);
@@ -66,6 +68,7 @@ class MembershipTests {
 		await().until(() -> a.sees("b", NodeState.UP));
 	}
 
+	@Slow
 	@Test
 	void memberAddedWhenMirrorIsWrongRepairsItTwice() {
 		NodeRecord right = Objects.requireNonNull(b.records.get("b"));
@@ -115,6 +118,7 @@ class MembershipTests {
 		assertThat(read).containsOnly("wrong");
 	}
 
+	@Slow
 	@Test
 	void repairWhenItFailsIsTriedUntilItSucceeds() {
 		AtomicInteger attempts = new AtomicInteger();

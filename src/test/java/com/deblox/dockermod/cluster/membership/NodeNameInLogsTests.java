@@ -26,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link NodeNameInLogs} and the log's formats. They run other processes,
  * because logging can be configured only once in each.
  */
+@Slow
 class NodeNameInLogsTests {
 
 	private static final String NAME = "--dockermod.node.name=node7";
@@ -89,7 +90,6 @@ class NodeNameInLogsTests {
 		assertThat(lines.getLast().at("/trace/id").isMissingNode()).isTrue();
 	}
 
-	@Slow
 	@Test
 	void startWhenFormatIsEcsWritesOnlyJsonWithoutSecrets() {
 		ChildJvm node = ChildJvm.runUntil("Started DockerModApplication", DockerModApplication.class, JSON,

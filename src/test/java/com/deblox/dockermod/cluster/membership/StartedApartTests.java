@@ -35,6 +35,7 @@ class StartedApartTests {
 		this.nodes.forEach(TestNode::close);
 	}
 
+	@Slow
 	@Test
 	void startWhenNodesAreApartMergesThemLater() {
 		NAMES.forEach((name) -> this.nodes.add(TestNode.start(name, null, this::configureMembers)));

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -71,6 +72,7 @@ class PeerCallLimitTests {
 		assertThat(this.a.engineOf("b").execute(INFO).status()).as("permits are given back").isEqualTo(200);
 	}
 
+	@Slow
 	@Test
 	void acquireWhenPullsReachTheirLimitAllowsQuickRequests() {
 		hang();
@@ -88,6 +90,7 @@ class PeerCallLimitTests {
 		assertThat(PeerExecutor.of(INFO)).isEqualTo(PeerExecutor.QUICK);
 	}
 
+	@Slow
 	@Test
 	void acquireWhenPatientCallersReachTheirLimitLetsFurtherOnesWait() throws Exception {
 		hang();

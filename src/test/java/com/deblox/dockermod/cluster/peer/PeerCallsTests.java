@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -130,6 +131,7 @@ public class PeerCallsTests {
 		await().until(() -> stopped.getCount() == 0);
 	}
 
+	@Slow
 	@Test
 	void executeWhenChangeTimesOutLetsItFinish() throws Exception {
 		CountDownLatch hold = new CountDownLatch(1);
@@ -152,6 +154,7 @@ public class PeerCallsTests {
 		assertThat(end.get(30, TimeUnit.SECONDS)).isEqualTo("finished");
 	}
 
+	@Slow
 	@Test
 	void executeWhenPeerIsKilledSaysThatItMayHaveHappened() {
 		TestNode c = TestNode.start("c", a);

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.bytes.UploadStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -60,6 +61,7 @@ class PeerStreamsTests {
 		a.close();
 	}
 
+	@Slow
 	@Test
 	void executeWhenAnswerIsLargeReturnsAllOfIt() throws IOException {
 		byte[] archive = new byte[3_000_000];
@@ -73,6 +75,7 @@ class PeerStreamsTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void executeWhenCallerLeavesBeforeTheAnswerEndsTheRequestOnThePeer() {
 		CompletableFuture<Boolean> ended = new CompletableFuture<>();

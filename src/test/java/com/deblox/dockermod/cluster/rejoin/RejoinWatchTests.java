@@ -48,6 +48,7 @@ class RejoinWatchTests {
 		this.nodes.forEach(Watched::kill);
 	}
 
+	@Slow
 	@Test
 	void checkWhenThrownOutReturnsDespiteATakenPermitAndADeadHost() {
 		Watched a = start("a");
@@ -75,6 +76,7 @@ class RejoinWatchTests {
 		assertThat(List.of(a.id(), b.id())).containsAnyElementsOf(ids);
 	}
 
+	@Slow
 	@Test
 	void checkWhenOldestHasDiedMovesNobody() {
 		Watched oldest = start("a");

@@ -110,6 +110,7 @@ class DurableMapConvergenceTests {
 		assertThat(this.shared.getEntryView("a").getVersion()).isEqualTo(version + 1);
 	}
 
+	@Slow
 	@Test
 	void restoreWhenAnotherNodeWritesInBetweenTriesAgain() {
 		IMap<?, ?> overtaken = mock(IMap.class, delegatesTo(this.shared));

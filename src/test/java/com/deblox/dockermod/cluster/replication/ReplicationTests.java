@@ -149,6 +149,7 @@ class ReplicationTests {
 		allAreRight();
 	}
 
+	@Slow
 	@Test
 	void editOfAnotherShardShowsAtOnceAndItsNodeHasTheLastWord() {
 		List<String> edited = new CopyOnWriteArrayList<>();

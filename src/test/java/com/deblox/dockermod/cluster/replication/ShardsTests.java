@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.ValueBytes;
@@ -33,6 +34,7 @@ class ShardsTests {
 	 * Deltas come from the owner or from another copy, and are late, lost or repeated.
 	 * The owner restarts with the shard of any copy.
 	 */
+	@Slow
 	@Test
 	void copiesWithTheSameVersionHaveTheSameEntries() {
 		for (long seed = 0; seed < 200; seed++) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
@@ -157,6 +158,7 @@ class EventsLifecycleTests {
 		await().untilAsserted(() -> assertThat(a.recorded.texts()).containsExactly("z container-started z-2"));
 	}
 
+	@Slow
 	@Test
 	void receiveWhenNodeWasKilledAndReturnsContinues() {
 		try (EventsNode c = EventsNode.start("c", a)) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -195,6 +196,7 @@ class HoldsTests {
 		assertThat(ended).hasSize(1);
 	}
 
+	@Slow
 	@Test
 	@ExtendWith(SharedCluster.class)
 	void takeThroughTwoNodesAtOnceSucceedsOnce(RoutingCluster cluster) {

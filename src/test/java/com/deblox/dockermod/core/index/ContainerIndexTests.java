@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
@@ -96,6 +97,7 @@ class ContainerIndexTests {
 		assertThat(this.index.byNetwork("back")).isEmpty();
 	}
 
+	@Slow
 	@Test
 	void readerNeverMissesANameOrANetworkThatStays() {
 		Function<String, ContainerEntry> web = (state) -> new ContainerEntry("a", NODE1, List.of("web"), "alpine",

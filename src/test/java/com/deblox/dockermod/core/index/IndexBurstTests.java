@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -54,6 +55,7 @@ class IndexBurstTests {
 		hosts.forEach(Host::close);
 	}
 
+	@Slow
 	@Test
 	void createsThroughSeveralNodesAreInTheIndexOfEachNode() {
 		try (ExecutorService callers = Executors.newFixedThreadPool(32)) {

@@ -64,6 +64,7 @@ class OtherHostsFileTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void startWhenClusterKnowsBetterRestoresNothing() {
 		try (TestNode a = TestNode.start("a", null); TestNode _ = TestNode.start("b", a)) {

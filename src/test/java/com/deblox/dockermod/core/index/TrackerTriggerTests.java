@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -135,6 +136,7 @@ class TrackerTriggerTests {
 		assertThat(this.docker.asked.getFirst().path().parameter("filters")).isEqualTo("{\"id\":[\"abc\"]}");
 	}
 
+	@Slow
 	@Test
 	void eventsThatComeFastShareTheirLists() {
 		useManualTimers();

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -77,6 +78,7 @@ class PlacementTests {
 		assertThat(failure).hasMessageContaining("a, b, c");
 	}
 
+	@Slow
 	@Test
 	void candidatesWhenDaemonIsDownSaysSinceWhen() {
 		this.cluster.nodeC.daemon.isGone(true);

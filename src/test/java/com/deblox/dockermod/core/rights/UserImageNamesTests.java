@@ -79,6 +79,7 @@ class UserImageNamesTests {
 			.hasMessageContaining("You may not use the name");
 	}
 
+	@Slow
 	@Test
 	void noInputGivesANameOfOthers() {
 		Caller alice = Requests.ofUser("alice", "dev").caller();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.capacity.AnswerBudget;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -71,6 +72,7 @@ class FanOutTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void askWhenTheAnswersAreTooLargeTogetherRefusesAReadAndNoChange() {
 		List<NodeName> all = List.of(RoutingCluster.A, RoutingCluster.B, RoutingCluster.C);

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Slow
 class BackupFoldersTests {
 
 	private static final List<String> FOLDERS = List.of("settings", "databases", "records", "plan", "unpacked",

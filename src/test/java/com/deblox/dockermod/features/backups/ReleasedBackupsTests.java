@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.archive.BackupManifest;
 import com.deblox.dockermod.base.archive.CheckedBackup;
 import com.deblox.dockermod.base.archive.SavedDump;
@@ -50,6 +51,7 @@ import static org.mockito.Mockito.when;
 @EnabledOnOs(OS.LINUX)
 class ReleasedBackupsTests {
 
+	@Slow
 	@Test
 	void backupOpensAndKeepsItsLayout(@TempDir Path root) throws Exception {
 		for (Path backup : Released.files("backup.tar.gz")) {

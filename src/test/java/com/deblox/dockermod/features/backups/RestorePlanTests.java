@@ -43,6 +43,7 @@ class RestorePlanTests {
 			.map((lines) -> Arguments.of(lines.getFirst(), lines.subList(1, lines.size())));
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("rows")
 	void restoreDecidesAsTheTableSays(String row, List<String> decisions) {

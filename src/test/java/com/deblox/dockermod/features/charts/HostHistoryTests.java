@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -54,6 +55,7 @@ class HostHistoryTests {
 		assertThat(seen.path("omitted").asInt()).isZero();
 	}
 
+	@Slow
 	@Test
 	void floodOfSmallContainersStaysWithinBoundAndKeepsLargeOne() {
 		for (int i = 0; i < HostHistory.MOST_CONTAINERS + 20; i++) {

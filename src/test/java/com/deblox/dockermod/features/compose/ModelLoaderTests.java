@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.YamlExpansionTests;
@@ -37,6 +38,7 @@ class ModelLoaderTests {
 
 	private static final String COMPOSE = "/var/cache/dockermod-docker/sid/usr/bin/docker-compose";
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource({ "../data, true", "..,  true", "../blog/data, true", "${UP}/data, true", "${PWD}/../data, true",
 			"../../../../../../data, true", "./data, false", "../shop/data, false", "/srv/compose/data, false" })

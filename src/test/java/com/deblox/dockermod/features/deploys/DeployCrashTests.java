@@ -74,6 +74,7 @@ class DeployCrashTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void crashWhileTheOwnFolderGetsItsSnapshotBackLosesNoFile() {
 		for (int step = 1;; step += QuickRun.STRIDE) {
@@ -100,6 +101,7 @@ class DeployCrashTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void crashOfAFirstDeployLeavesAllContainersOrNone() {
 		int finished = 0;

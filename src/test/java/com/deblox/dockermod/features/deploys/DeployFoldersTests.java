@@ -10,8 +10,11 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.context.annotation.Import;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Slow
 class DeployFoldersTests {
 
 	private static final List<String> FOLDERS = List.of("extensions", "runs", "history", "containers", "request",

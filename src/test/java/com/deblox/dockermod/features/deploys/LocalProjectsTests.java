@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -34,6 +35,7 @@ class LocalProjectsTests {
 		this.scene.needs.add(new TaskNeeds(project, "report", Set.of(), Set.of(network), Set.of(), null));
 	}
 
+	@Slow
 	@Test
 	void removeHidesFromComposeOnlyTheNetworksThatAnotherProjectsJobNeeds() {
 		deployJob(SHOP, "shop_own");

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -40,6 +41,7 @@ class ReleasedProjectsTests {
 	/**
 	 * The other verbs are in the samples. At a whole node, this one would run compose.
 	 */
+	@Slow
 	@Test
 	void downKeepsItsPath() throws Exception {
 		LocalProjects projects = mock(Answers.RETURNS_MOCKS);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.backups.ShopData;
@@ -59,6 +60,7 @@ class RestoreSkipTests {
 	}
 
 	/** The earlier steps are those of any restore. */
+	@Slow
 	@Test
 	void crashAfterASkippedContainerIsCreatedLeavesOneVersionWithItsData() {
 		Set<Boolean> outcomes = new HashSet<>();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,7 @@ class CopyRecordsTests {
 		assertThat(changes).hasSize(2).isSorted().doesNotHaveDuplicates();
 	}
 
+	@Slow
 	@Test
 	void expiryNeverRevivesARemovedContainer() {
 		Random random = new Random(1);
@@ -124,6 +126,7 @@ class CopyRecordsTests {
 		this.copies.checkRoom("ann");
 	}
 
+	@Slow
 	@Test
 	void removedContainersOfAUserCountUntilTheyExpireEarly() {
 		this.copies.put(this.fixtures.put("db", 0, "b").with(CopyRecord.State.ENDED));

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.failover;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
@@ -24,6 +25,7 @@ import static org.mockito.Mockito.mock;
 @ExtendWith(SharedCluster.class)
 class FailoverImagesTests {
 
+	@Slow
 	@Test
 	void bringWhenNoHostHasTheImagePullsItWithTheStoredLogin(RoutingCluster cluster) {
 		JsonNode login = JsonMapper.shared().createObjectNode().put("auth", "YTpi");

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -152,6 +153,7 @@ class FilesFilterTests {
 		assertThat(this.requests).isEmpty();
 	}
 
+	@Slow
 	@Test
 	void volumeWhenUserKeepsDownloadsOpenServesOthers() {
 		IntStream.range(0, 4).forEach((i) -> this.helpers.open("data", true, Requests.ofUser("ada")));

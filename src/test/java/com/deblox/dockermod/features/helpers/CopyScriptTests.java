@@ -141,6 +141,7 @@ class CopyScriptTests {
 		assertThat(this.folder.resolve("target/volumes/one/file")).hasContent("new");
 	}
 
+	@Slow
 	@Test
 	void fileOfALaterPassInheritsNoAccessList() throws Exception {
 		String setDefault = """

@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
 import com.deblox.dockermod.frontends.api.ServedApi;
 import com.deblox.dockermod.server.security.CertificateAuthority;
@@ -34,6 +35,7 @@ class IngressApiTests extends ServedApi {
 		assertThat(send("DELETE", HOSTS + "/node1").body()).doesNotContain("node1");
 	}
 
+	@Slow
 	@Test
 	void certificateIsStoredOnlyIfAProxyCanUseIt() throws NoSuchAlgorithmException {
 		SiteCertificate good = IngressBeans.certificate(SiteCertificate.OWN, "*.shop.test", Instant.now());
@@ -57,6 +59,7 @@ class IngressApiTests extends ServedApi {
 		assertThat(send("DELETE", CERTIFICATES + "/*.shop.test").statusCode()).isEqualTo(200);
 	}
 
+	@Slow
 	@Test
 	void replaceKeysAnswersWithTheNewAuthority() {
 		String first = send("POST", "/cluster/domains/authority/replace").body();

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -93,6 +94,7 @@ class SitesTests extends AbstractSitesTests {
 		assertThat(problems()).isEmpty();
 	}
 
+	@Slow
 	@Test
 	void replaceKeysKeepsTheContactAndRenewsEachCertificateOnce() throws InterruptedException {
 		publish(replica("", "shop", SHOP, 1), replica("", "wiki", "wiki.internal", 1));

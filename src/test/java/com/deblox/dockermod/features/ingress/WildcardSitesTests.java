@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.time.Duration;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.features.ingress.checks.SitePlans;
 import com.deblox.dockermod.features.ingress.sites.Replica;
 import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
@@ -50,6 +51,7 @@ class WildcardSitesTests extends AbstractSitesTests {
 		assertThat(serving()).containsExactly("saas");
 	}
 
+	@Slow
 	@Test
 	void wildcardCausesNoOrderAndNeedsACertificateUnlessItIsPrivate() throws InterruptedException {
 		publish(replica("", "saas", WILDCARD, 1), replica("", "apps", "*.apps.internal", 1));

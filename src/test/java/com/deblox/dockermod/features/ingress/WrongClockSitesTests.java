@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.features.ingress.sites.IngressException;
 import com.deblox.dockermod.features.ingress.sites.SiteCertificate;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The certificates of sites, when the clock of the ordering node jumps. */
 class WrongClockSitesTests extends AbstractSitesTests {
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(ints = { 70, 3650 })
 	void certificateThatANodeHasSignedAheadIsRenewedOnceItsClockIsRight(int days) throws InterruptedException {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -40,6 +42,7 @@ class LeaseSimulationTests {
 		leaseLogger.setLevel(null);
 	}
 
+	@Slow
 	@Test
 	void containersWhenFaultsAreRandomNeverRunTwiceAndRunAgainAfterwards() {
 		Map<Long, String> overlaps = new TreeMap<>();

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.logs;
 import java.net.http.HttpResponse;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -63,6 +64,7 @@ class LogsControllerTests extends ServedApi {
 			.contains("No container matches \"db\": use fewer search terms");
 	}
 
+	@Slow
 	@Test
 	void readWhenClientAsksForWebSocketSendsSameLines() {
 		try (TestSocket socket = new TestSocket(

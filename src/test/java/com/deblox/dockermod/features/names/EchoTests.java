@@ -14,11 +14,14 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 class EchoTests {
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@CsvSource({ "1450, 1450, 1450", "1450, 1350, 1345", "8950, 1450, 1415", "1450, 0, 0" })
 	void measureFindsNearlyTheLargestPacketThatPasses(int mtu, int limit, int least) throws IOException {

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import com.deblox.dockermod.Slow;
+
 import static com.deblox.dockermod.features.oidc.ProviderTokenTests.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +52,7 @@ class BrowserSignInTests {
 			.doesNotContain(query.get("state"), query.get("nonce"));
 	}
 
+	@Slow
 	@Test
 	void finishAtAnotherNodeBeginsASession() {
 		SignInNode other = SignInNode.second();

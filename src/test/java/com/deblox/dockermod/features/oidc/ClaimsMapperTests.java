@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,6 +134,7 @@ class ClaimsMapperTests {
 		assertThat(PersonName.of(foreign)).isEqualTo(name);
 	}
 
+	@Slow
 	@Test
 	void namesAreDistinctAndTravelUnchanged() {
 		Random random = new Random(33);

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
@@ -81,6 +82,7 @@ class ProviderKeysTests {
 		assertThat(this.fetches).hasValue(1);
 	}
 
+	@Slow
 	@Test
 	void newKeyIsFetchedButUnknownKeysCauseOneFetchInAPause() {
 		assertThat(accepts(this.first)).isTrue();
@@ -94,6 +96,7 @@ class ProviderKeysTests {
 		assertThat(this.fetches).hasValue(2);
 	}
 
+	@Slow
 	@Test
 	void withdrawnKeyEndsWithoutAnyTokenOfTheNewOne() {
 		assertThat(accepts(this.first)).isTrue();

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.overlay;
 import java.nio.file.Path;
 import java.util.List;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.storage.DurableFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,7 @@ class DockerRulesTests {
 		assertThat(rules("boot").areLost()).isFalse();
 	}
 
+	@Slow
 	@Test
 	void rulesAreLostIfAPartIsLeftOrOnlyANewNetworkHasThem() {
 		for (String left : List.of(NAT, FILTER_OF_28, NAT + FILTER_OF_26.replace("docker0", "br-0123456789ab"))) {

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 
 import com.deblox.dockermod.QuickRun;
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -72,6 +73,7 @@ class OverlayReportTests {
 	@TempDir
 	private Path folder;
 
+	@Slow
 	@Test
 	void neighbourHasTheLastReportAfterRandomChangesAndBrokenConnections() {
 		try (Neighbour neighbour = new Neighbour(OTHER, new InetSocketAddress(0), List.of("0", "1", "2"),
@@ -115,6 +117,7 @@ class OverlayReportTests {
 		return OverlayReport.of("key" + this.random.nextInt(2), segments);
 	}
 
+	@Slow
 	@Test
 	void storedNamesCountOnlyWhileTheKernelOfTheirHostAnswers() throws IOException {
 		this.nodeAnswers = false;

@@ -127,6 +127,7 @@ class ProxyWatchTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void proxyThatItsScriptStartsLateIsFollowed() {
 		this.program = "sh";

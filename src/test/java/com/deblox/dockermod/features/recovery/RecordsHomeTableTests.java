@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.FakeEngine;
@@ -29,6 +30,7 @@ class RecordsHomeTableTests {
 
 	private static final NodeName A = new NodeName("a");
 
+	@Slow(sample = 1)
 	@ParameterizedTest(name = "{0}, {1}")
 	@CsvFileSource(resources = "/projects/homes.txt", delimiter = '|')
 	void recordsAreWhereTheTableSays(String kind, String fate, String listed, String idle, String read,

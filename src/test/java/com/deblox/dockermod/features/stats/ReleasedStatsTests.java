@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.FakeEngine;
@@ -32,6 +33,7 @@ class ReleasedStatsTests {
 	/** All samples share it, because its first load takes two seconds. */
 	private final StatsFilter filter = new StatsFilter(this.daemon, NODE);
 
+	@Slow
 	@Test
 	@Timeout(120)
 	void statsKeepTheirParametersAndLines() throws IOException {

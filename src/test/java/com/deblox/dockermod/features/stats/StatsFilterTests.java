@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Scanner;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -58,6 +59,7 @@ class StatsFilterTests {
 		await().until(silence::isClosed);
 	}
 
+	@Slow
 	@Test
 	void statsHaveLoadOfHost() throws IOException {
 		try (EngineResponse load = this.engine.execute(Requests.request("GET", StatsFilter.STATS.with("load", 1)))) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.frontends.api.OpenApi;
@@ -58,6 +59,7 @@ class UpdatesApiTests extends ServedApi {
 			.hasSize(1);
 	}
 
+	@Slow
 	@Test
 	void updateOfALabelStopsAtTheFirstFailure() {
 		List<JsonNode> lines = post("/cluster/updates?label=team=a,b", "{\"env\": {\"A\": \"1\"}}").body()

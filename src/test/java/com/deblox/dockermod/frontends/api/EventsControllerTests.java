@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.core.events.EventsNode;
 import com.deblox.dockermod.frontends.api.ServerSentEvents.Event;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +78,7 @@ class EventsControllerTests extends ServedApi {
 		}
 	}
 
+	@Slow
 	@Test
 	void followWhenTooManyEventsAreMissedReportsGap() {
 		String last;
@@ -100,6 +102,7 @@ class EventsControllerTests extends ServedApi {
 		}
 	}
 
+	@Slow
 	@Test
 	void followWhenClientNeverReadsDisconnectsOnlyThatClient() throws IOException {
 		try (Socket never = new Socket()) {

@@ -214,6 +214,7 @@ class BusBadInputTests {
 		}
 	}
 
+	@Slow
 	@Test
 	void clientsOfOneNodeAreBounded() {
 		List<RawBus> all = new ArrayList<>();

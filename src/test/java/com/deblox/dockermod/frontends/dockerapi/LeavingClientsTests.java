@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -63,6 +64,7 @@ class LeavingClientsTests {
 		this.context.close();
 	}
 
+	@Slow
 	@Test
 	void requestEndsWhenClientLeavesAndGoesOnWhileClientWaits() throws IOException {
 		try (RawHttpClient staying = RawHttpClient.connect(this.port);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -65,6 +66,7 @@ class ShutdownServerTests {
 		this.context.close();
 	}
 
+	@Slow
 	@Test
 	void shutdownRefusesNewRequestsFinishesRunningOnesAndEndsStreams() throws Exception {
 		try (RawHttpClient following = client(); RawHttpClient kept = client(); RawHttpClient begun = client()) {

@@ -3,6 +3,7 @@ package com.deblox.dockermod.frontends.webui;
 import java.net.InetAddress;
 import java.net.URI;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -47,6 +48,7 @@ class WebUiAddressesTests {
 		assertThat(new WebUiAddresses(configured, server, false, node1.nodes).own("10.0.0.1:8080")).isEqualTo(expected);
 	}
 
+	@Slow
 	@Test
 	void othersAreTheNodesWithAPage() {
 		try (TestNode node2 = TestNode.start("node2", node1); TestNode node3 = TestNode.start("node3", node1)) {

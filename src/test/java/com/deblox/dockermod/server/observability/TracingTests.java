@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -65,6 +66,7 @@ class TracingTests {
 		this.receiver.close();
 	}
 
+	@Slow
 	@Test
 	void traceWhenRequestUsesThreeNodesIsOneTree() {
 		Recorded node1 = recorded("node1");

@@ -23,6 +23,7 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.server.security.TestAuthority.Issued;
 import org.awaitility.Awaitility;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -158,6 +159,7 @@ class CallersWithCertificateTests {
 		Awaitility.await().ignoreExceptionsInstanceOf(SSLException.class).until(() -> post(ALICE).statusCode() == 200);
 	}
 
+	@Slow
 	@Test
 	void postWhenAuthorityIsReplacedIsUnauthorizedOnTheSameConnection() throws Exception {
 		try (HttpClient client = client(ALICE)) {

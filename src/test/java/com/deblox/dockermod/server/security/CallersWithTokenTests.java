@@ -15,6 +15,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -100,6 +102,7 @@ class CallersWithTokenTests {
 		assertUnauthorized(post().header("Authorization", "Basic " + base64("correct-horse-battery-staple:x")).send());
 	}
 
+	@Slow
 	@Test
 	void postWhenTokenIsVeryLongIsRefused() {
 		assertUnauthorized(post().header("Authorization", "Bearer " + "x".repeat(7000)).send());

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -136,6 +138,7 @@ class GrpcCallTests {
 		}
 	}
 
+	@Slow(sample = 1)
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
 	void anyFramesEndTheConnectionAndAllItsCalls(long seed) {

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.FakeEngine;
@@ -94,6 +95,7 @@ class ServiceHealthTests {
 			.endsWith("its health check fails: refused" + LOG);
 	}
 
+	@Slow
 	@Test
 	void awaitWhenKeptContainerWasUnhealthyDuringTheRunLetsALaterCheckDecide() {
 		this.before = Map.of("web", List.of(ROW));
@@ -114,6 +116,7 @@ class ServiceHealthTests {
 		assertThat(await(0, "'Running': true, 'Health': {'Status': 'starting'}")).contains("not healthy yet", LOG);
 	}
 
+	@Slow
 	@Test
 	void awaitWhenContainerRestartsFailsOnlyIfItGoesOn() {
 		assertThat(await(1, RESTARTING)).endsWith("exit code 3, and Docker keeps restarting it" + LOG

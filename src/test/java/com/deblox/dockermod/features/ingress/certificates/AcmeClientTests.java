@@ -7,12 +7,15 @@ import org.junit.jupiter.api.Test;
 import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Status;
 
+import com.deblox.dockermod.Slow;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 class AcmeClientTests {
 
+	@Slow
 	@Test
 	void awaitWhenTheClockIsAheadOfTheCaGoesOn() throws Exception {
 		PollableResource order = mock();
