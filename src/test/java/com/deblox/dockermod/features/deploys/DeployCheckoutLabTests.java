@@ -212,8 +212,11 @@ class DeployCheckoutLabTests extends LabTests {
 	void buildSecretReachesTheBuildAndIsNotStored() throws IOException {
 		String file = "services: {web: {build: {context: ., secrets: [npm]}, " + IDLE
 				+ "}%s}\nsecrets: {npm: {environment: NPM_TOKEN}, key: {environment: KEY}}";
-		this.shop.write("compose.yaml",
-				file.formatted(", task: {build: {dockerfile_inline: 'FROM busybox', secrets: [key]}, profiles: [t]}"));
+		this.shop.write("compose.yaml", file.formatted("""
+				, task: {build: {dockerfile: task.Dockerfile, secrets: [key]}, command: cat /length, profiles: [t]},
+				  broken: {build: {dockerfile_inline: 'FROM busybox'}, use_api_socket: true, profiles: [t]}"""));
+		this.shop.write("task.Dockerfile",
+				"FROM busybox\nRUN --mount=type=secret,id=key wc -c </run/secrets/key >/length\n");
 		this.shop.write("Dockerfile",
 				"FROM busybox\nRUN --mount=type=secret,id=npm cat /run/secrets/npm | wc -c >/version\n");
 		Path key = Files.writeString(this.folder.resolve("key"), "stored");
@@ -221,7 +224,8 @@ class DeployCheckoutLabTests extends LabTests {
 		Dockermod deploy = Dockermod.run(node1, Map.of("NPM_TOKEN", "private-token"),
 				this.shop.words("--from-checkout"));
 		assertThat(deploy.status()).as(deploy.toString()).isZero();
-		assertThat(deploy.out()).contains("'dockermod run task' will fail");
+		assertThat(deploy.out()).contains("'dockermod run broken' will fail").doesNotContain("'dockermod run task'");
+		assertThat(this.shop.run("run", "-p", "shop", "task").strip()).isEqualTo("6");
 		assertThat(version("web")).isEqualTo("13");
 		assertThat(node1.send("GET", "/cluster/projects/shop/files").json().toString()).contains("NPM_TOKEN")
 			.doesNotContain("private-token");
