@@ -120,8 +120,12 @@ class DocsLabTests extends LabTests {
 		if (Files.readString(page.path()).contains("\ndockermod doctor")) {
 			endProblems();
 		}
+		// That page shows a project without a backup, and those of other tests outlive
+		// their projects.
+		String shop = page.path().endsWith("guides/deploy.md") ? "mart" : "shop";
 		new PageRun(page, PAGE_SECONDS, Path.of("script/cluster").toAbsolutePath().toString(), "shell", "node1")
-			.as((line) -> withLabNodes(withLabImages(line)))
+			.as((line) -> withLabNodes(withLabImages(line)).replace("shop", shop))
+			.readAs((printed) -> printed.replace(shop, "shop"))
 			.run(page.commands("lab"));
 	}
 

@@ -39,6 +39,8 @@ public final class PageRun {
 
 	private UnaryOperator<String> wording = UnaryOperator.identity();
 
+	private UnaryOperator<String> reading = UnaryOperator.identity();
+
 	/**
 	 * Creates a run of a page.
 	 * @param seconds the time limit for the whole run
@@ -57,6 +59,15 @@ public final class PageRun {
 	 */
 	public PageRun as(UnaryOperator<String> wording) {
 		this.wording = wording;
+		return this;
+	}
+
+	/**
+	 * Changes what the commands have printed, before it is compared with the page.
+	 * @param reading rewrites the output of a fence
+	 */
+	public PageRun readAs(UnaryOperator<String> reading) {
+		this.reading = reading;
 		return this;
 	}
 
@@ -100,7 +111,7 @@ public final class PageRun {
 			// a program can print any bytes
 			String printed = new String(Files.readAllBytes(folder.resolve("%05d.sh.out".formatted(fence.line()))),
 					StandardCharsets.UTF_8);
-			List<String> missing = this.page.outputOf(fence.line()).missingIn(printed);
+			List<String> missing = this.page.outputOf(fence.line()).missingIn(this.reading.apply(printed));
 			if (!missing.isEmpty() && !script(fence).lines().toList().contains(SKIPPED)) {
 				wrong.append("%s:%d shows %s, but its commands printed:\n%s\n".formatted(this.page, fence.line(),
 						missing, ShownOutput.onScreen(printed)));

@@ -57,8 +57,11 @@ class DiscoveryLabTests extends LabTests {
 	/** Three nodes start at once on a busy machine. */
 	private static final int START_SECONDS = 240;
 
+	/** The nodes write their state here until {@link #startAsUsual} has ended them. */
 	@TempDir
-	private Path folder;
+	private static Path folders;
+
+	private Path folder = Path.of("");
 
 	private Path file = Path.of("");
 
@@ -70,7 +73,8 @@ class DiscoveryLabTests extends LabTests {
 	}
 
 	@BeforeEach
-	void nameFiles() {
+	void nameFiles() throws IOException {
+		this.folder = Files.createTempDirectory(folders, "test");
 		this.file = this.folder.resolve("discovery.yaml");
 		this.names = this.folder.resolve("names");
 	}

@@ -206,10 +206,14 @@ class DumpLabTests extends LabTests {
 				services:
 				  db: {%s, volumes: ['./conf:/d'], labels: {dockermod.backup.dump: cat /d/rows, dockermod.backup.load: 'cat >/d/rows'%s}}
 				""";
-		deploy(compose.formatted(IDLE, ", dockermod.backup.replaces: /e"));
+		String wrong = compose.formatted(IDLE, ", dockermod.backup.replaces: /e");
+		Path books = MoveLab.project(this.folder, "books", wrong);
+		assertThat(dockermod(1, "deploy", "--pull", "never", "--project-directory", books.toString()).err())
+			.contains("in one of [/d]", "--accept incomplete-backup");
+		deploy(wrong, "--accept", "incomplete-backup");
 		assertThat(dockermod(4, "backups", "create", "books", "--stop", "-o", tar() + ".1").err())
 			.contains("in one of [/d]");
-		Path books = MoveLab.project(this.folder, "books", compose.formatted(IDLE, ", dockermod.backup.replaces: /d"));
+		MoveLab.project(this.folder, "books", compose.formatted(IDLE, ", dockermod.backup.replaces: /d"));
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", books.toString());
 		sh("books-db-1", "mkfifo /d/rows");
 		MoveLab.onDaemon("node1", "exec -d books-db-1 sleep 1000");
