@@ -15,14 +15,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.util.ContextInitializer;
+import ch.qos.logback.core.joran.spi.JoranException;
 import com.deblox.dockermod.DockerModApplication;
 import com.deblox.dockermod.Slow;
 import com.deblox.dockermod.TestPorts;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -48,6 +53,17 @@ class WrongSettingsTests {
 
 	@TempDir
 	private Path folder;
+
+	/**
+	 * A start whose logging fails leaves Logback without any configuration, for all later
+	 * tests of this process.
+	 */
+	@AfterAll
+	static void configureLogging() throws JoranException {
+		LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+		context.reset();
+		new ContextInitializer(context).autoConfig();
+	}
 
 	@Slow(sample = { 1, 25, 50, 75, 100, 125 })
 	@ParameterizedTest
