@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.fail;
 /**
  * Attacks on the port between the nodes, without the secret.
  */
+@Slow
 class MemberPortTests {
 
 	private TestNode a;
@@ -46,7 +47,6 @@ class MemberPortTests {
 		this.a.close();
 	}
 
-	@Slow
 	@Test
 	void joinWhenSecretIsUnknownFails() {
 		Config config = Stranger.config()
@@ -69,7 +69,6 @@ class MemberPortTests {
 	 * With such a connection an attacker could read and change the shared maps, receive
 	 * the member's requests, and split the cluster.
 	 */
-	@Slow
 	@Test
 	void connectWhenMemberIsImpersonatedFails() throws InterruptedException {
 		this.b.engine.answers(200, "from b");
@@ -82,7 +81,6 @@ class MemberPortTests {
 		}
 	}
 
-	@Slow
 	@Test
 	void readWhenPacketClaimsTwoGigabytesKeepsNodeRunning() throws IOException {
 		Address address = member(this.a).getAddress();
@@ -94,7 +92,6 @@ class MemberPortTests {
 		assertThat(this.a.hazelcast.getLifecycleService().isRunning()).isTrue();
 	}
 
-	@Slow
 	@Test
 	void executeWhenNetworkIsRecordedRevealsNothing() throws IOException {
 		try (RecordingProxy proxy = new RecordingProxy(member(this.a).getAddress().getPort());

@@ -22,6 +22,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Nodes that each started alone, and then find each other.
  */
+@Slow
 class StartedApartTests {
 
 	private static final List<String> NAMES = List.of("a", "b", "c");
@@ -35,7 +36,6 @@ class StartedApartTests {
 		this.nodes.forEach(TestNode::close);
 	}
 
-	@Slow
 	@Test
 	void startWhenNodesAreApartMergesThemLater() {
 		NAMES.forEach((name) -> this.nodes.add(TestNode.start(name, null, this::configureMembers)));
@@ -47,7 +47,6 @@ class StartedApartTests {
 		}
 	}
 
-	@Slow
 	@Test
 	void memberThatMergesAcknowledgesTheBackupsOfTheOthers() {
 		TestNode returning = TestNode.start("a", null, this::configureMembers, StartedApartTests::failWithoutBackups);

@@ -23,6 +23,7 @@ import static org.awaitility.Awaitility.await;
  * lacks. Hazelcast's map has no backups here, so each loss takes a part of it along. The
  * first member, {@code a}, reads that map to complete the shard of a lost node.
  */
+@Slow
 class ReplicationTests {
 
 	private static final int ITEMS = 500;
@@ -54,7 +55,6 @@ class ReplicationTests {
 		this.live.forEach(ShardHost::close);
 	}
 
-	@Slow
 	@Test
 	void joinRestartAndLossCostWhatHasChanged() throws InterruptedException {
 		ShardHost d = start("d");
@@ -76,7 +76,6 @@ class ReplicationTests {
 		assertThat(read(this.b)).isBetween(2, 10);
 	}
 
-	@Slow
 	@Test
 	void lossWhenOnlyOneNodeHasTheLastChangesSpreadsThem() throws InterruptedException {
 		Runnable hear = this.b.deafen();
@@ -95,7 +94,6 @@ class ReplicationTests {
 		allAreRight();
 	}
 
-	@Slow
 	@Test
 	void restartWhenTheClockWasSetBackReplacesTheShard() throws InterruptedException {
 		ShardVersion ahead = new ShardVersion(Long.MAX_VALUE / 2, 5);
@@ -107,7 +105,6 @@ class ReplicationTests {
 		assertThat(this.b.shards.version(back.name())).isGreaterThan(ahead);
 	}
 
-	@Slow
 	@Test
 	void mergeAfterChangesOnBothSidesSendsOnlyThese() {
 		Runnable hearA = this.a.deafen();
@@ -128,7 +125,6 @@ class ReplicationTests {
 		assertThat(read(this.b)).isLessThan(ITEMS / 10);
 	}
 
-	@Slow
 	@Test
 	void awaitPeersEndsWhenAllHaveTheChangeOrCannotTakeIt() {
 		for (int i = 0; i < 50; i++) {
@@ -149,7 +145,6 @@ class ReplicationTests {
 		allAreRight();
 	}
 
-	@Slow
 	@Test
 	void editOfAnotherShardShowsAtOnceAndItsNodeHasTheLastWord() {
 		List<String> edited = new CopyOnWriteArrayList<>();
@@ -175,7 +170,6 @@ class ReplicationTests {
 		allAreRight();
 	}
 
-	@Slow
 	@Test
 	void twinWithTheSameNameWritesTheShardOnlyAfterTheFirstHasLeft() throws InterruptedException {
 		ShardHost twin = new ShardHost("c", this.a);

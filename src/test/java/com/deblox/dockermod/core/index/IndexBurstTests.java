@@ -33,6 +33,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that each node's index is right soon after many containers were created through
  * several nodes at the same time. Trackers reconcile only after events here.
  */
+@Slow
 class IndexBurstTests {
 
 	private static final int CONTAINERS = 6_000;
@@ -55,7 +56,6 @@ class IndexBurstTests {
 		hosts.forEach(Host::close);
 	}
 
-	@Slow
 	@Test
 	void createsThroughSeveralNodesAreInTheIndexOfEachNode() {
 		try (ExecutorService callers = Executors.newFixedThreadPool(32)) {
