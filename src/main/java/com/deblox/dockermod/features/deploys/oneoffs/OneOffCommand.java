@@ -15,8 +15,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.KernelMemory;
 import com.deblox.dockermod.features.deploys.checks.TaskSettings;
+import com.deblox.dockermod.features.deploys.containers.OomScore;
 import com.deblox.dockermod.server.rest.MessageField;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -95,12 +95,12 @@ public record OneOffCommand(String service, List<String> command, List<String> e
 			.forEach((endpoint) -> endpoint.asObject().remove(List.of("Aliases", "IPAMConfig", "MacAddress")));
 		spec.withObjectProperty("HostConfig")
 			.put("AutoRemove", !this.detach)
-			.put("OomScoreAdj", KernelMemory.DIES_FIRST)
 			.remove(List.of("RestartPolicy", "PortBindings", "PublishAllPorts"));
 		spec.putObject("Healthcheck").putArray("Test").add("NONE");
 		List.of("AttachStdin", "AttachStdout", "AttachStderr", "OpenStdin", "StdinOnce")
 			.forEach((flag) -> spec.put(flag, !this.detach));
 		spec.put("Tty", this.tty);
+		OomScore.dieFirstByDefault(spec);
 		ObjectNode settings = spec.withObjectProperty("HostConfig");
 		if (!this.detach) {
 			// a log would show the output to the project's readers and to log collectors

@@ -240,6 +240,8 @@ public final class OneOffs {
 			// a file too many does no harm to a container that is removed again
 		});
 		ObjectNode spec = record.spec().put("Image", builder.referenceToImage(replica, record.image()));
+		// that score is meant for the replica, which must outlive its one-off
+		spec.withObjectProperty("HostConfig").remove("OomScoreAdj");
 		command.applyTo(spec, name, replica.config());
 		List<String> readOnly = this.guard.protect(spec, project, command, client.context());
 		spec.withObjectProperty("Labels").put(RequestId.LABEL, client.context().id().value());

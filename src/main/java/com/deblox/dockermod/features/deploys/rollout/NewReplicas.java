@@ -54,8 +54,8 @@ final class NewReplicas {
 	 */
 	private final Lock lock = new ReentrantLock();
 
-	/** The image that each name and exact name meant when the rollout began. */
-	private final Map<List<String>, PlannedImage> planned = new ConcurrentHashMap<>();
+	/** The image that each exact name meant when the rollout began. */
+	private final Map<String, ImageDetails> planned = new ConcurrentHashMap<>();
 
 	NewReplicas(DeployRun run, Deploy.Journal journal, RolloutState state, ComposeCalls compose,
 			ProjectContainers containers, DeployImages images) {
@@ -68,19 +68,15 @@ final class NewReplicas {
 	}
 
 	ImageDetails plannedImage(String service) {
-		return planned(service).details();
-	}
-
-	private PlannedImage planned(String service) {
-		return this.planned.computeIfAbsent(
-				List.of(this.run.model().imageOf(service), this.run.plan().goal().exactImageOf(service)),
-				(names) -> PlannedImage.of(this.run, service, this.images, this.containers));
+		return this.planned.computeIfAbsent(this.run.plan().goal().exactImageOf(service),
+				(name) -> this.images.find(name, this.run.context()));
 	}
 
 	ReplicaGate.Template template(String service) {
 		ImageDetails image = plannedImage(service);
 		EarlyCheckChoice early = new EarlyCheckChoice(image, this.run.model().isNeeded(service, Dependency.HEALTHY));
-		return new ReplicaGate.Template(this.journal.id(), this.run.model().dependencies(service), planned(service),
+		return new ReplicaGate.Template(this.journal.id(), this.run.model().dependencies(service),
+				PlannedImage.of(this.run, service, image, this.images, this.containers),
 				(this.run.model().dependencies(service).isEmpty() && this.run.starts(service)
 						&& !this.run.model().service(service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
 				this.run.model().service(service).has("container_name"), this.run.formerVolumes(),

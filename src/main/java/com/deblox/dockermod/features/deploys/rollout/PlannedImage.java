@@ -11,8 +11,8 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.KernelMemory;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.OomScore;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,9 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
 record PlannedImage(ImageDetails details, BooleanSupplier hasTagMoved, boolean isKept, boolean isInit,
 		EngineClient client) {
 
-	static PlannedImage of(DeployRun run, String service, DeployImages images, ProjectContainers containers) {
+	static PlannedImage of(DeployRun run, String service, ImageDetails image, DeployImages images,
+			ProjectContainers containers) {
 		String name = run.model().imageOf(service);
-		ImageDetails image = images.find(run.plan().goal().exactImageOf(service), run.context());
 		return new PlannedImage(image,
 				() -> !image.isMissing() && !images.find(name, run.context()).id().equals(image.id()),
 				run.plan().goal().keptImages().containsKey(service), run.isInitService(service),
@@ -45,8 +45,8 @@ record PlannedImage(ImageDetails details, BooleanSupplier hasTagMoved, boolean i
 	 * @param next answers only the request for a create
 	 */
 	NodeResponse.Answered create(EngineRequest request, ObjectNode spec, Engine next) {
-		if (this.isInit && spec.at("/HostConfig/OomScoreAdj").asInt(0) == 0) {
-			spec.withObjectProperty("HostConfig").put("OomScoreAdj", KernelMemory.DIES_FIRST);
+		if (this.isInit) {
+			OomScore.dieFirstByDefault(spec);
 		}
 		if (!this.hasTagMoved.getAsBoolean()) {
 			NodeResponse.Answered response = send(request, spec, next);

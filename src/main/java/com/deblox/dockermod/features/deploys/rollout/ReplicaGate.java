@@ -102,13 +102,20 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		return list.withBody(JsonMapper.shared().writeValueAsBytes(rows));
 	}
 
+	/**
+	 * Compose runs {@code pre_start} in a container that is no replica, and can have
+	 * another image.
+	 */
+	static EngineResponse createForPreStart(EngineRequest request, ObjectNode spec, Engine next) {
+		spec.withObjectProperty("HostConfig").put("OomScoreAdj", KernelMemory.DIES_FIRST);
+		return next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
+	}
+
 	private EngineResponse create(EngineRequest request, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
 		ObjectNode labels = spec.withObjectProperty("Labels");
 		if (!labels.has(Labels.NUMBER)) {
-			// compose runs pre_start in a container that is no replica
-			spec.withObjectProperty("HostConfig").put("OomScoreAdj", KernelMemory.DIES_FIRST);
-			return next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
+			return createForPreStart(request, spec, next);
 		}
 		int index = labels.path(Labels.NUMBER).asInt(0) - 1;
 		if (index < 0 || index >= this.slots.size()) {

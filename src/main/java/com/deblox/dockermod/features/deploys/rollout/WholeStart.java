@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -212,14 +213,15 @@ public final class WholeStart {
 	private EngineResponse create(EngineRequest create, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
 		String service = new CreateRequest(spec).label(Labels.SERVICE);
-		PlannedImage image = PlannedImage.of(this.run, service, this.images, this.containers);
-		new EarlyCheckChoice(image.details(), this.run.model().isNeeded(service, Dependency.HEALTHY)).applyTo(spec,
-				null);
+		ImageDetails details = this.images.find(this.run.plan().goal().exactImageOf(service), this.run.context());
+		new EarlyCheckChoice(details, this.run.model().isNeeded(service, Dependency.HEALTHY)).applyTo(spec, null);
 		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
-		// compose runs pre_start in a container that is no replica, and can have another
-		// image
-		return spec.path("Labels").has(Labels.NUMBER) ? image.create(create, spec, next).toResponse()
-				: next.execute(create.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
+		if (!spec.path("Labels").has(Labels.NUMBER)) {
+			return ReplicaGate.createForPreStart(create, spec, next);
+		}
+		return PlannedImage.of(this.run, service, details, this.images, this.containers)
+			.create(create, spec, next)
+			.toResponse();
 	}
 
 }
