@@ -22,9 +22,11 @@ import tools.jackson.databind.json.JsonMapper;
  * question
  * @param fixed the addresses that its containers have outside its slices of these
  * networks
+ * @param lookedUp the addresses in these networks that its running containers can have
+ * looked up, or {@code null} from the latest release
  */
 public record OverlayHost(String rights, String wireGuard, boolean encrypts, int mtu, List<String> taken,
-		List<String> fixed) {
+		List<String> fixed, @Nullable List<String> lookedUp) {
 
 	/** The path of the query. The parameter {@link #NETWORKS} is optional. */
 	public static final DockerPath PATH = DockerPath.of("networks", "overlay", "host");
@@ -50,7 +52,7 @@ public record OverlayHost(String rights, String wireGuard, boolean encrypts, int
 			.filter((subnet) -> freed.stream().noneMatch((other) -> other.contains(subnet)))
 			.map(Subnet::toString)
 			.toList();
-		return new OverlayHost(this.rights, this.wireGuard, this.encrypts, this.mtu, left, this.fixed);
+		return new OverlayHost(this.rights, this.wireGuard, this.encrypts, this.mtu, left, this.fixed, this.lookedUp);
 	}
 
 	/**

@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.provisioning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.NetworkDetails;
@@ -251,17 +253,25 @@ public final class OverlayPlanner {
 
 	/**
 	 * Gives the spec of an overlay the slice of another host. It leaves out slices in
-	 * which a container has a fixed address, and takes a reserved one last.
+	 * which a container has a fixed address, and takes a reserved one last. Before that
+	 * comes the slice of a former host whose addresses a proxy can still use, because the
+	 * new host does not know which service had them.
 	 */
 	void chooseSlice(ObjectNode spec, Overlay overlay, NodeName node, RequestContext context) {
 		String name = new NetworkDetails(spec).exactName();
 		Map<NodeName, Overlay> copies = this.resources.overlays(name);
 		copies.entrySet().removeIf((copy) -> copy.getKey().equals(node) || !copy.getValue().id().equals(overlay.id()));
-		List<String> fixed = this.hosts.fixedAddresses(copies.keySet(), overlay, context);
+		List<OverlayHost> holders = this.hosts.askHolders(copies.keySet(), overlay, context);
+		List<String> fixed = holders.stream().flatMap((host) -> host.fixed().stream()).toList();
+		Set<Subnet> lookedUp = holders.stream()
+			.flatMap((host) -> Stream.ofNullable(host.lookedUp()).flatMap(List::stream))
+			.flatMap((address) -> Stream.ofNullable(overlay.sliceOf(address)))
+			.collect(Collectors.toSet());
 		List<Overlay> free = slicesInOrder(overlay.slices(), this.hosts.rank(node)).stream()
 			.map(overlay::withSlice)
 			.filter((own) -> !copies.containsValue(own) && !own.equals(overlay)
 					&& fixed.stream().noneMatch(own.addresses()::contains))
+			.sorted(Comparator.comparing((own) -> lookedUp.contains(own.addresses())))
 			.toList();
 		for (boolean takesReserved : List.of(false, true)) {
 			for (Overlay own : free) {
@@ -316,7 +326,7 @@ public final class OverlayPlanner {
 			return hosts;
 		}
 
-		List<String> fixedAddresses(Set<NodeName> holders, Overlay overlay, RequestContext context) {
+		List<OverlayHost> askHolders(Set<NodeName> holders, Overlay overlay, RequestContext context) {
 			return this.fanOut
 				.askNames(List.copyOf(holders),
 						EngineRequest.of("GET", OverlayHost.PATH.with(OverlayHost.NETWORKS, overlay.id()),
@@ -324,7 +334,6 @@ public final class OverlayPlanner {
 				.stream()
 				.map(OverlayHost::of)
 				.filter(Objects::nonNull)
-				.flatMap((host) -> host.fixed().stream())
 				.toList();
 		}
 

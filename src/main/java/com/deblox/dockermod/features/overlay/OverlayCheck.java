@@ -68,6 +68,8 @@ public final class OverlayCheck {
 
 	private final DockerRules rules;
 
+	private final LookedUpAddresses lookedUp;
+
 	/**
 	 * Whether somebody has asked this host for an overlay. Until then, a cluster without
 	 * overlays skips the check.
@@ -75,7 +77,9 @@ public final class OverlayCheck {
 	private volatile boolean isWanted;
 
 	OverlayCheck(FreeSubnets subnets, OverlayProperties properties, Attachments attachments, Overlays overlays,
-			Neighbour.Transport transport, NameMasks masks, LastingAddresses addresses, DockerRules rules) {
+			Neighbour.Transport transport, NameMasks masks, LastingAddresses addresses, DockerRules rules,
+			LookedUpAddresses lookedUp) {
+		this.lookedUp = lookedUp;
 		this.rules = rules;
 		this.addresses = addresses;
 		this.subnets = subnets;
@@ -92,7 +96,11 @@ public final class OverlayCheck {
 	 */
 	OverlayHost describe(Collection<String> networks, EngineRequest request) {
 		this.isWanted = true;
-		LocalSegments local = this.attachments.local();
+		List<LocalNetwork> asked = this.attachments.local()
+			.networks()
+			.stream()
+			.filter((network) -> networks.contains(network.id()))
+			.toList();
 		String rights = findMissingRight();
 		String wireGuard = (!rights.isEmpty() || WireGuardDevice.isInKernel()) ? ""
 				: "its kernel lacks WireGuard: install the module (Linux has it since 5.6), or, if you trust the wire "
@@ -100,9 +108,7 @@ public final class OverlayCheck {
 		return new OverlayHost(rights, wireGuard, this.properties.encrypted(),
 				KernelReconciler.mtuAt(this.attachments.directory().ownAddress().getAddress()),
 				this.subnets.taken(networks, request).stream().map(Subnet::toString).toList(),
-				this.addresses.findFixed(
-						local.networks().stream().filter((network) -> networks.contains(network.id())).toList(),
-						Deadline.in(LIST_TIME)));
+				this.addresses.findFixed(asked, Deadline.in(LIST_TIME)), this.lookedUp.in(asked));
 	}
 
 	static String findMissingRight() {

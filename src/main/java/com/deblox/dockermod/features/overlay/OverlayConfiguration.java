@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ OverlayDirectory.class, OverlayFilter.class, NeighbourClient.class, Attachments.class, OverlayCheck.class,
-		NameTables.class, PathProblems.class })
+		NameTables.class, PathProblems.class, LookedUpAddresses.class })
 class OverlayConfiguration {
 
 	@Bean

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.traffic.Departures;
+import com.deblox.dockermod.features.overlay.LookedUpAddresses;
 import com.deblox.dockermod.features.overlay.SpreadNames;
 import com.deblox.dockermod.features.problems.OwnProblems;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -31,12 +32,13 @@ class ProxiesConfiguration {
 
 	@Bean(initMethod = "start")
 	ProxyFollower proxyFollower(NodeName self, ProxyRepair repair, DockerEngine daemon, OwnProblems problems,
-			StateFiles files, DaemonSubscription events, Departures departures) {
+			StateFiles files, DaemonSubscription events, Departures departures, LookedUpAddresses lookedUp) {
 		ProxyFollower follower = new ProxyFollower(self, repair,
 				EngineClient.ofNode(daemon, CALL_TIME).onRefusal(Refusal.BROKE_OFF), problems,
 				files.inState("proxies"));
 		events.addListener(follower.events());
 		departures.addListener(follower);
+		lookedUp.setSource(follower::lookedUp);
 		return follower;
 	}
 

@@ -80,6 +80,10 @@ final class ProxyFollower implements Departures.Listener, AutoCloseable {
 		this.task.start();
 	}
 
+	Set<String> lookedUp() {
+		return this.watches.values().stream().flatMap(ProxyWatch::lookedUp).collect(Collectors.toSet());
+	}
+
 	private static List<ProxyState> load(DurableFile file) {
 		try {
 			return file.read()

@@ -39,10 +39,10 @@ final class ProxyWatch implements AutoCloseable {
 	private final BackgroundTask task = BackgroundTask.of("proxy", this::follow).retryAfter(SHORTEST_PAUSE);
 
 	/** The addresses at the last run. */
-	private Map<String, Set<String>> seen;
+	private volatile Map<String, Set<String>> seen;
 
 	/** The last addresses of the names that no longer resolve, the oldest first. */
-	private final SequencedMap<String, Set<String>> gone = new LinkedHashMap<>();
+	private volatile Map<String, Set<String>> gone = Map.of();
 
 	private volatile Map<String, Set<String>> latest;
 
@@ -69,6 +69,14 @@ final class ProxyWatch implements AutoCloseable {
 
 	ProxyState state() {
 		return this.state;
+	}
+
+	/** Returns the addresses that the container can still use, also former ones. */
+	Stream<String> lookedUp() {
+		// in this order, because an address enters gone before it leaves seen
+		return Stream.of(this.seen, this.gone, this.state.addresses())
+			.flatMap((names) -> names.values().stream())
+			.flatMap(Set::stream);
 	}
 
 	void update(Map<String, Set<String>> addresses) {
@@ -143,15 +151,17 @@ final class ProxyWatch implements AutoCloseable {
 	}
 
 	private void advance(Map<String, Set<String>> now) {
-		this.gone.keySet().removeIf(now::containsKey);
+		SequencedMap<String, Set<String>> gone = new LinkedHashMap<>(this.gone);
+		gone.keySet().removeIf(now::containsKey);
 		this.seen.forEach((name, addresses) -> {
 			if (!now.containsKey(name)) {
-				this.gone.put(name, addresses);
+				gone.put(name, addresses);
 			}
 		});
-		while (this.gone.size() > MOST_GONE) {
-			this.gone.pollFirstEntry();
+		while (gone.size() > MOST_GONE) {
+			gone.pollFirstEntry();
 		}
+		this.gone = gone;
 		this.seen = now;
 	}
 

@@ -88,12 +88,13 @@ class OverlayTests {
 	@Test
 	void hostRefusesWithTheFirstReason() {
 		Overlay plain = new Overlay(ID, SUBNET, SUBNET, "", 0, false, 1450);
-		assertThat(new OverlayHost("rights", "module", true, 1500, List.of(), List.of()).refuse(OVERLAY))
+		assertThat(new OverlayHost("rights", "module", true, 1500, List.of(), List.of(), List.of()).refuse(OVERLAY))
 			.isEqualTo("rights");
-		OverlayHost lacksModule = new OverlayHost("", "module", false, 1500, List.of("10.1.0.0/16"), List.of());
+		OverlayHost lacksModule = new OverlayHost("", "module", false, 1500, List.of("10.1.0.0/16"), List.of(),
+				List.of());
 		assertThat(lacksModule.refuse(OVERLAY)).isEqualTo("module");
 		assertThat(lacksModule.refuse(plain)).isNull();
-		OverlayHost routed = new OverlayHost("", "", true, 1500, List.of("10.0.0.0/8"), List.of());
+		OverlayHost routed = new OverlayHost("", "", true, 1500, List.of("10.0.0.0/8"), List.of(), List.of());
 		assertThat(routed.refuse(plain)).contains("this host demands it");
 		assertThat(routed.refuse(OVERLAY)).contains("10.0.0.0/8, overlaps the subnet 10.208.16.0/20");
 	}

@@ -87,7 +87,7 @@ class OverlayPlannerTests {
 
 	@Test
 	void createAvoidsTheRoutesOfAllHostsAndFitsTheSmallestPackets() {
-		this.hosts.put(B, new OverlayHost("", "", true, 1460, List.of("10.208.3.0/24"), List.of()));
+		this.hosts.put(B, new OverlayHost("", "", true, 1460, List.of("10.208.3.0/24"), List.of(), List.of()));
 		ObjectNode spec = spec(SPREAD + ", \"EnableIPv6\": true");
 		create(spec);
 		assertThat(Overlay.of(spec)).isEqualTo(new Overlay("1".repeat(64), subnet("10.208.16.0/20"),
@@ -98,7 +98,7 @@ class OverlayPlannerTests {
 	@CsvSource({ "0.0.0.0/24, ::/56, 10.208.17.0/24, fd11:1111:1111::/56",
 			"0.0.0.0/0, ::/0, 10.208.16.0/20, fd11:1111:1111::/64" })
 	void createWhenASubnetHasOnlyASizeChoosesAFreeOne(String asked, String asked6, String chosen, String chosen6) {
-		this.hosts.put(B, new OverlayHost("", "", true, 1460, List.of("10.208.0.0/20"), List.of()));
+		this.hosts.put(B, new OverlayHost("", "", true, 1460, List.of("10.208.0.0/20"), List.of(), List.of()));
 		ObjectNode spec = spec(SPREAD + ", \"IPAM\": {\"Config\": [{\"Subnet\": \"" + asked + "\"}, {\"Subnet\": \""
 				+ asked6 + "\"}]}");
 		create(spec);
@@ -108,14 +108,15 @@ class OverlayPlannerTests {
 
 	@Test
 	void createWhenNoSubnetIsFreeNamesTheSetting() {
-		this.hosts.put(B, new OverlayHost("", "", true, 1500, List.of("10.0.0.0/8"), List.of()));
+		this.hosts.put(B, new OverlayHost("", "", true, 1500, List.of("10.0.0.0/8"), List.of(), List.of()));
 		assertThatThrownBy(() -> create(spec(SPREAD))).hasMessageContaining("set dockermod.overlay.subnets");
 	}
 
 	@Test
 	void chooseSliceLeavesOutFixedAddressesAndTheClaimsOfOthers() {
 		Overlay first = new Overlay("1".repeat(64), subnet("10.1.0.0/24"), subnet("10.1.0.0/24"), "", 0, true, 1370);
-		given(this.asked.fixedAddresses(any(), any(), any())).willReturn(List.of("10.1.0.250"));
+		given(this.asked.askHolders(any(), any(), any()))
+			.willReturn(List.of(new OverlayHost("", "", true, 1500, List.of(), List.of("10.1.0.250"), null)));
 		given(this.claims.claim(any(), any(), any(), any()))
 			.willAnswer((call) -> call.<String>getArgument(1).endsWith("/14") ? A : B);
 		ObjectNode spec = spec(SPREAD);
@@ -124,11 +125,21 @@ class OverlayPlannerTests {
 	}
 
 	@Test
+	void chooseSliceTakesASliceThatAContainerHasLookedUpOnlyIfNoOtherIsFree() {
+		keepClaims();
+		given(this.asked.askHolders(any(), any(), any())).willReturn(
+				List.of(new OverlayHost("", "", true, 1500, List.of(), List.of(), List.of("10.1.0.30", "10.1.0.20"))));
+		Overlay first = new Overlay("1".repeat(64), subnet("10.1.0.0/27"), subnet("10.1.0.0/27"), "", 0, true, 1370);
+		ObjectNode spec = spec(SPREAD);
+		planner().chooseSlice(spec, first, B, RequestContext.ofNode());
+		assertThat(Overlay.of(spec)).isEqualTo(first.withSlice(1));
+		planner().chooseSlice(spec, first, new NodeName("c"), RequestContext.ofNode());
+		assertThat(Overlay.of(spec)).isEqualTo(first.withSlice(3));
+	}
+
+	@Test
 	void chooseSliceTakesASliceWithAReservedAddressLast() {
-		Map<String, NodeName> claimed = new HashMap<>();
-		given(this.claims.claim(any(), any(), any(), any()))
-			.willAnswer((call) -> claimed.computeIfAbsent(call.getArgument(1), (name) -> call.getArgument(2)));
-		given(this.claims.find(any(), any())).willAnswer((call) -> claimed.get(call.<String>getArgument(1)));
+		keepClaims();
 		ObjectNode spec = spec(SPREAD + ", \"IPAM\": {\"Config\": [{\"Subnet\": \"10.1.0.0/27\"}]}");
 		planner().reserve(spec, List.of("10.1.0.30", "10.1.0.20", "10.2.0.1"), A, RequestContext.ofNode());
 		Overlay first = new Overlay("1".repeat(64), subnet("10.1.0.0/27"), subnet("10.1.0.0/27"), "", 0, true, 1370);
@@ -140,7 +151,7 @@ class OverlayPlannerTests {
 
 	@Test
 	void previewRefusesASubnetOfTheFirstHostUnlessTheReplacedNetworkHasIt() {
-		this.hosts.put(A, new OverlayHost("", "", true, 1500, List.of("10.1.0.0/24"), List.of()));
+		this.hosts.put(A, new OverlayHost("", "", true, 1500, List.of("10.1.0.0/24"), List.of(), List.of()));
 		ObjectNode spec = spec("\"IPAM\": {\"Config\": [{\"Subnet\": \"10.1.0.0/20\"}]}");
 		assertThatThrownBy(() -> planner().preview(spec, A, RequestContext.ofNode()))
 			.hasMessageContaining("give the network another subnet");
@@ -168,8 +179,15 @@ class OverlayPlannerTests {
 				new OverlayProperties(List.of("10.208.0.0/19"), true), (spec, caller) -> this.settingSpreads);
 	}
 
+	private void keepClaims() {
+		Map<String, NodeName> claimed = new HashMap<>();
+		given(this.claims.claim(any(), any(), any(), any()))
+			.willAnswer((call) -> claimed.computeIfAbsent(call.getArgument(1), (name) -> call.getArgument(2)));
+		given(this.claims.find(any(), any())).willAnswer((call) -> claimed.get(call.<String>getArgument(1)));
+	}
+
 	private static OverlayHost host(String rights, int mtu) {
-		return new OverlayHost(rights, "", true, mtu, List.of(), List.of());
+		return new OverlayHost(rights, "", true, mtu, List.of(), List.of(), List.of());
 	}
 
 	private static Subnet subnet(String text) {

@@ -29,7 +29,7 @@ public final class OverlayPlanners {
 	public static OverlayPlanner on(NodeName host) {
 		OverlayPlanner.Hosts hosts = mock();
 		given(hosts.askAll(any(), any()))
-			.willReturn(Map.of(host, new OverlayHost("", "", true, 1500, List.of(), List.of())));
+			.willReturn(Map.of(host, new OverlayHost("", "", true, 1500, List.of(), List.of(), List.of())));
 		return new OverlayPlanner(hosts, mock(), mock(), mock(), new OverlayProperties(List.of("10.208.0.0/12"), true),
 				(spec, caller) -> false);
 	}

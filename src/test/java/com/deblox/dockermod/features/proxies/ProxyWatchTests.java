@@ -172,6 +172,14 @@ class ProxyWatchTests {
 		assertThat(this.watch.state().fault()).contains("old addresses of app");
 	}
 
+	@Test
+	void addressOfANameThatNoLongerResolvesCountsAsLookedUp() {
+		update(this.watch, "db=5");
+		assertThat(this.watch.lookedUp()).containsOnly("1", "5");
+		update(this.watch, "app=2 db=5");
+		assertThat(this.watch.lookedUp()).containsOnly("2", "5");
+	}
+
 	private static void update(ProxyWatch watch, String addresses) {
 		watch.update(parse(addresses));
 		await().pollInterval(Duration.ofMillis(5)).pollDelay(Duration.ZERO).until(watch::isSettled);
