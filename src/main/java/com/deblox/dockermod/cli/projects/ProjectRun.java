@@ -162,8 +162,7 @@ public record ProjectRun(Invocation command, String name, @Nullable String owner
 				JsonNode line = CliJson.read(next.isBlank() ? "{}" : next);
 				progress.print(line);
 				if (line.has("error")) {
-					throw new CommandException(line.has("partial") ? ExitStatus.PARTIAL : ExitStatus.FAILED,
-							text(line, "error"));
+					throw new CommandException(statusOf(line), text(line, "error"));
 				}
 				if (line.has(field)) {
 					return line.path(field);
@@ -171,6 +170,13 @@ public record ProjectRun(Invocation command, String name, @Nullable String owner
 			}
 		}
 		throw new EOFException();
+	}
+
+	private static int statusOf(JsonNode error) {
+		if (error.has("unknown")) {
+			return ExitStatus.NO_NODE;
+		}
+		return error.has("partial") ? ExitStatus.PARTIAL : ExitStatus.FAILED;
 	}
 
 }

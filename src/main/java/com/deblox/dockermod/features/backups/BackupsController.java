@@ -257,7 +257,8 @@ class BackupsController {
 			// The lines have begun, or the client aborted and Tomcat closed the response.
 			ObservedRequests.failed(request, ex);
 			if (hasLines.get()) {
-				writeLine(lastLine().put("error", ex.getMessage()), response);
+				ObjectNode last = lastLine().put("error", ex.getMessage());
+				writeLine(ex.errorCode().mayHaveHappened() ? last.put("unknown", true) : last, response);
 			}
 		}
 	}

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -245,6 +246,18 @@ class BackupCommandTests {
 		this.node.error("/cluster/backups/restore", 409, "{\"error\": \"node1 has the volume db\"}");
 		assertThat(CommandResult.at(this.node, "backups", "restore", file().toString()))
 			.isEqualTo(new CommandResult(1, "", "node1 has the volume db\n"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "done, 1", "unknown, 3" })
+	void restoreWhenItsLinesEndWithAnErrorTellsWhetherTheResultIsKnown(String field, int status) throws IOException {
+		Files.writeString(file(), ARCHIVE);
+		this.node.on("/cluster/backups/restore", (exchange) -> {
+			exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
+			answer(exchange, "{\"project\": \"shop\"}\n{\"error\": \"the cause\", \"" + field + "\": true}\n");
+		});
+		assertThat(CommandResult.at(this.node, "backups", "restore", file().toString(), "--replace"))
+			.isEqualTo(new CommandResult(status, "", "the cause\n"));
 	}
 
 	@Test

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.backups.plan.RestoreOptions;
 import com.deblox.dockermod.features.backups.restore.RestoreProgress;
@@ -98,6 +100,18 @@ class BackupsApiTests extends AuditedApi {
 		assertThat(post(path, "").statusCode()).isEqualTo(409);
 		assertThat(send(request("POST", path).header("Accept", RestoreProgress.TYPE).build()).body().lines())
 			.containsExactly("{\"line\":\"one\"}", "", "{\"done\":true,\"error\":\"rolled back\"}");
+	}
+
+	@Test
+	void restoreWhenItsNodeIsLostSaysThatTheResultIsUnknown() {
+		given(this.restores.restore(any(), any(), any(), any(), any())).willAnswer((call) -> {
+			call.<Consumer<JsonNode>>getArgument(3).accept(JsonMapper.shared().readTree("{\"line\": \"one\"}"));
+			throw new EngineException(ErrorCode.NODE_LEFT, null, "lost");
+		});
+		assertThat(send(
+				request("POST", "/cluster/backups/restore?start=true").header("Accept", RestoreProgress.TYPE).build())
+			.body()
+			.lines()).endsWith("{\"done\":true,\"error\":\"lost\",\"unknown\":true}");
 	}
 
 	private static EngineResponse archive(InputStream content) {
