@@ -58,6 +58,7 @@ end_run() {
     say "Passed in $SECONDS s."
   elif (($1 != 2)); then
     print_all_failures
+    find "$RESULTS/.running" -type f | sed 's|.*/|Failed or interrupted: |'
     say "FAILED after $SECONDS s. The logs are in ${RESULTS#"$CLONE"/}."
   fi
   [[ ! -e $RESULTS/flaky ]] || { say 'flaky (failed once, and passed on a new lab):' && cat "$RESULTS/flaky"; }
@@ -96,8 +97,14 @@ phase() {
 
 # Begins a phase in the background.
 begin() {
-  phase "$@" &
+  background_phase "$@" &
   RUNNING+=($!)
+}
+
+# A finish in this phase waits only for the phases that it has begun itself.
+background_phase() {
+  RUNNING=()
+  phase "$@"
 }
 
 # Waits for all phases in the background, and fails if one of them has failed.
