@@ -18,8 +18,8 @@ jobs:
           # no part of a release, but the folder whose other tests script/test all skips without BuildKit's image
           - part: builds
     runs-on: ubuntu-24.04
-    # The longest part needs about 130 minutes on two cores.
-    timeout-minutes: 300
+    # GitHub allows no more. HACKING.md has the time of each part.
+    timeout-minutes: 360
     # The labs need Debian and root. Their Docker daemons cannot keep their data on the container's overlay file system.
     container:
       image: debian:12

@@ -1,11 +1,11 @@
 package com.deblox.dockermod.dist;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.docs.Page;
-import com.deblox.dockermod.docs.Page.Fence;
 import com.deblox.dockermod.lab.DebianHost;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
@@ -30,34 +30,20 @@ class PackageDiscoveryLabTests {
 
 	private static List<DebianHost> hosts = List.of();
 
-	/** By the word that begins its paragraph in the page. */
 	enum Way {
 
-		LIST("**A list.**"), DNS("**DNS.**"), MULTICAST("**Multicast.**");
-
-		private final String paragraph;
-
-		Way(String paragraph) {
-			this.paragraph = paragraph;
-		}
+		LIST, DNS, MULTICAST;
 
 		String shown() {
-			if (this == DNS) {
-				return LIST.shown().replaceFirst("(?s)(member-list:\n *- ).*", "$1nodes.example.org\n");
-			}
-			Page page = Page.all()
-				.stream()
-				.filter((each) -> each.path().endsWith("setups.md"))
-				.findFirst()
-				.orElseThrow();
-			int begin = page.lines().indexOf(page.lines().stream().filter(this::isBegin).findFirst().orElseThrow());
-			Fence fence = page.fences().stream().filter((each) -> each.line() > begin).findFirst().orElseThrow();
-			assertThat(fence.language()).isEqualTo("yaml");
-			return String.join("\n", fence.text()) + "\n";
+			return switch (this) {
+				case LIST -> fileWith("member-list:");
+				case DNS -> LIST.shown().replaceFirst("(?s)(member-list:\n *- ).*", "$1nodes.example.org\n");
+				case MULTICAST -> fileWith("multicast-timeout-seconds:");
+			};
 		}
 
-		private boolean isBegin(String line) {
-			return line.startsWith(this.paragraph);
+		private static String fileWith(String key) {
+			return Page.read(Path.of("docs/reference/setups.md")).fenceWith(key).content() + "\n";
 		}
 
 	}

@@ -113,6 +113,7 @@ class DocsLabTests extends LabTests {
 
 	@ParameterizedTest
 	@MethodSource
+	@Tag("release-variants")
 	void commandsOfHostPagesSucceed(Page page) throws Exception {
 		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		assumeTrue(!page.path().endsWith("web-ui.md") || Lab.hasLandlock());

@@ -56,6 +56,11 @@ public record Page(Path path, List<String> lines, List<Fence> fences, Map<String
 			return this.language.equals("sh");
 		}
 
+		/** Returns the lines as one text, without a line break at its end. */
+		public String content() {
+			return String.join("\n", this.text);
+		}
+
 	}
 
 	/** Returns the README, HACKING.md, CHANGELOG.md, and all pages in {@code docs}. */
@@ -155,6 +160,14 @@ public record Page(Path path, List<String> lines, List<Fence> fences, Map<String
 			}
 		}
 		return files;
+	}
+
+	/** Returns the first fence that contains a text. */
+	public Fence fenceWith(String text) {
+		return this.fences.stream()
+			.filter((fence) -> fence.content().contains(text))
+			.findFirst()
+			.orElseThrow(() -> new AssertionError(this.path + " has no fence with " + text));
 	}
 
 	/** The commands of a page for one place, with those that only a test runs. */

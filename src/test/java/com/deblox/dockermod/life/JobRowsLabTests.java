@@ -77,7 +77,12 @@ class JobRowsLabTests extends LabTests {
 				"services: {app: {post_start: !reset [], entrypoint: [sh, -c, 'exec sleep 1000']}}");
 		DeployLab.docker("compose", "--project-directory", shop.folder().toString(), "run", "-d", "-T", "--name",
 				"bare", "app");
-		assertThat(ofJob).containsExactlyInAnyOrderElementsOf(describe("bare"));
+		Set<String> expected = describe("bare");
+		// a job without a score of its own dies first
+		if (expected.remove("OomScoreAdj 0")) {
+			expected.add("OomScoreAdj 1000");
+		}
+		assertThat(ofJob).containsExactlyInAnyOrderElementsOf(expected);
 	}
 
 	private static Set<String> describe(String name) {

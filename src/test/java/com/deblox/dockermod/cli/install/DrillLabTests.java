@@ -155,16 +155,12 @@ class DrillLabTests extends AbstractServersLabTests {
 
 	/** {@code end} takes the place of the line with the volumes. */
 	private String project(String end) {
-		Page.Fence file = this.readme.fences()
-			.stream()
-			.filter((it) -> it.language().equals("yaml"))
-			.findFirst()
-			.orElseThrow();
+		String file = this.readme.fenceWith("services:").content();
 		return LAB_CA + """
 				curl --data '{"host": "shop.example.com", "addresses": ["'$address'"]}' http://$ca:8055/add-a
 				mkdir ~/shop && cd ~/shop
 				cat >compose.yaml <<'END'
-				""" + String.join("\n", file.text()).replace("volumes: {data: {}}", end) + "\nEND\n";
+				""" + file.replace("volumes: {data: {}}", end) + "\nEND\n";
 	}
 
 	private void type(String commands) throws Exception {

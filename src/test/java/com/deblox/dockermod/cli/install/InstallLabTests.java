@@ -190,8 +190,7 @@ class InstallLabTests extends AbstractServersLabTests {
 
 	private static void deployProjectOfReadme() throws Exception {
 		Page page = Page.read(Path.of("README.md"));
-		Page.Fence file = page.fences().stream().filter((it) -> it.language().equals("yaml")).findFirst().orElseThrow();
-		String text = String.join("\n", file.text());
+		String text = page.fenceWith("services:").content();
 		follow(page, LAB_CA + """
 				curl --data '{"host": "shop.example.com", "addresses": ["'$address'"]}' http://$ca:8055/add-a
 				dockermod cluster install --name production --ingress root@host-a root@host-b

@@ -115,6 +115,7 @@ class ComposeProjectsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void sameProjectOfSeveralHostsStaysApart() {
 		for (String node : Lab.NODES) {
 			assertThat(direct(node, "agents", "up", "-d").exit()).isZero();

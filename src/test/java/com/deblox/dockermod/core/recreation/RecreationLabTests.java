@@ -234,6 +234,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void containerWithoutARecordKeepsWhatIsInDoubtAndSaysSo() {
 		build("node1", "kept-app", "FROM busybox\nENV DATA=/data/old VERSION=1\nUSER 1000");
 		runOn("node1", false, "run -d --name web -e DATA=/data/old" + QUICK + "kept-app sleep 3000");

@@ -133,6 +133,7 @@ class DumpLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void failedDumpIsAProblemUntilABackupOfAllIsComplete() throws IOException {
 		deployBooks();
 		MoveLab.onDaemon("node2", "volume create loose");

@@ -57,6 +57,7 @@ class RestoreLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void projectOfTheWebUiComesBackWithItsFilesItsImageAndItsAnonymousVolumes() throws IOException {
 		String tar = backUpBlog();
 		assertThat(dockermod(1, "backups", "restore", tar, "node2", "--start").err())
@@ -173,6 +174,7 @@ class RestoreLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void projectInAFolderKeepsItAfterAnApplyAndGetsItsLostDataBack() throws IOException {
 		String services = """
 				services:

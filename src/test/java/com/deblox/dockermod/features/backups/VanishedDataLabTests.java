@@ -40,6 +40,7 @@ class VanishedDataLabTests extends AbstractRestoreLabTests {
 
 	/** The daemon of node1 sees the mounts of this machine. */
 	@Test
+	@Tag("release-outages")
 	void missingDiskIsAProblemUntilTheContainerHasItAgain() throws IOException {
 		Path disk = Files.createDirectories(this.folder.resolve("mnt/disk"));
 		Path real = Files.createDirectory(this.folder.resolve("real"));

@@ -86,6 +86,7 @@ class DeployCheckoutLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void deployWhenAnotherBuildTakesItsTagRunsItsOwnImage() throws IOException {
 		this.shop.write("compose.yaml",
 				"services: {web: {build: ., image: shop-app, " + IDLE + "}, worker: {image: shop-app, "

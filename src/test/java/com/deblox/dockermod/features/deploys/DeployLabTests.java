@@ -101,6 +101,7 @@ class DeployLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void deployOfAUserSendsFilesKeepsVolumesAndBringsBackEarlierServices() throws IOException {
 		DeployLab shop = shop(
 				new LabNode("node2", node2.uri(), Person.of(node1, this.folder, "alice", "user").token()));

@@ -128,6 +128,7 @@ class WebUiComposeLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void projectWhenStartedInAFolderStaysTheSameForTheCommand() throws IOException {
 		boolean foreseesVolumesFrom = !Docker.other(lab.socket("node2"), "docker", "compose", "version")
 			.output()

@@ -90,6 +90,7 @@ class GitLabTests extends AbstractGitLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void pushOverHttpsHasOnlyTheRightsOfItsOwner() throws Exception {
 		this.server.push("app/page", "one");
 		String body = JsonNodeFactory.instance.objectNode()

@@ -14,6 +14,7 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a push may not bring, and how somebody accepts it. */
+@Tag("release-variants")
 class PushGuardsLabTests extends AbstractGitLabTests {
 
 	@Test
@@ -33,7 +34,6 @@ class PushGuardsLabTests extends AbstractGitLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void objectionNamesEachSettingThatAUserWouldBeRefused() throws IOException {
 		connect("node1");
 		List<String> first = DeployLab.containers();
@@ -61,7 +61,6 @@ class PushGuardsLabTests extends AbstractGitLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void filesOfDevelopersStayOutUnlessTheyAreChosen() throws IOException {
 		Files.writeString(this.server.file("app/compose.override.yaml"), "services: {web: {environment: [DEBUG=1]}}\n");
 		this.server.push("app/page", "one");
@@ -89,7 +88,6 @@ class PushGuardsLabTests extends AbstractGitLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void overrideFileThatAppearsAndFileThatWouldNotArriveObject() throws IOException {
 		Files.writeString(this.server.file("app/public/.gitkeep"), "");
 		String writable = COMPOSE.replace("'./page:/page:ro'", "'./page:/page:ro', './public:/public'");
@@ -121,7 +119,6 @@ class PushGuardsLabTests extends AbstractGitLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void profileThatIsSwitchedOffObjectsWhileItsServiceRuns() throws IOException {
 		Files.writeString(this.server.file("app/compose.yaml"),
 				COMPOSE + "  worker: {profiles: [worker], " + IDLE + "}\n");
@@ -136,7 +133,6 @@ class PushGuardsLabTests extends AbstractGitLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void volumeOfAnotherProjectObjects() throws IOException {
 		DeployLab.docker("run", "-d", "--name", "live-db-1", "-l", "com.docker.compose.project=live", "-v",
 				"pgdata:/data", "--stop-signal", "KILL", "busybox", "sleep", "1000");

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A project gets its variables, its env file and the secret of its build from the
  * cluster.
  */
+@Tag("release-variants")
 class VariablesLabTests extends LabTests {
 
 	/** Starts each secret. */
@@ -112,7 +113,6 @@ class VariablesLabTests extends LabTests {
 	 * another those of a service.
 	 */
 	@Test
-	@Tag("release-variants")
 	void projectOfAUserGetsItsEnvFilesAlsoInTasksAndRestarts() throws IOException {
 		this.server.push("app/compose.yaml",
 				"""

@@ -211,13 +211,7 @@ class AdministratorLeavesLabTests extends AbstractIngressLabTests {
 
 	/** Runs the commands of the page. The hosts of the lab share one file. */
 	private static void replaceSecret(String next) {
-		String commands = Page.read(Path.of("docs/operate/by-hand.md"))
-			.fences()
-			.stream()
-			.map((fence) -> String.join("\n", fence.text()))
-			.filter((text) -> text.contains("give()"))
-			.findFirst()
-			.orElseThrow();
+		String commands = Page.read(Path.of("docs/operate/by-hand.md")).fenceWith("give()").content();
 		Lab.execute(List.of("bash", "-ec",
 				"ssh() { cat >/dev/null; }\n" + commands.replace("/etc/dockermod/secret", SECRET.toString())
 					.replace("$(openssl rand -hex 32)", next)));

@@ -9,6 +9,7 @@ import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,6 +71,7 @@ class IngressLabTests extends AbstractIngressLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void userHasDomainOnlyWhileItIsGranted() {
 		String suffix = this.zone + ".internal";
 		String wiki = "wiki." + suffix;

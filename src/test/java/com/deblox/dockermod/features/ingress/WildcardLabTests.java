@@ -44,6 +44,7 @@ class WildcardLabTests extends AbstractIngressLabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void tenantsGetTheOrderedCertificateAndItsRenewalAfterTheOrderingHostHasDied() throws IOException {
 		prepareLego(SECONDS);
 		long began = Instant.now().getEpochSecond();

@@ -217,13 +217,7 @@ class SmallHostLabTests extends LabTests {
 	void projectOfTheReadmeIsBuiltDeployedBackedUpAndRestored() throws IOException {
 		lab.run("ingress");
 		MoveLab.onDaemon(HOST, "load -i", lab.standIns("nginx"));
-		String file = Page.read(Path.of("README.md"))
-			.fences()
-			.stream()
-			.filter((fence) -> fence.language().equals("yaml"))
-			.map((fence) -> String.join("\n", fence.text()))
-			.findFirst()
-			.orElseThrow();
+		String file = Page.read(Path.of("README.md")).fenceWith("services:").content();
 		this.shop.write("compose.yaml",
 				file.replace("image: nginx:1.29-alpine", "build: .").replace("shop.example.com", "shop.internal"));
 		this.shop.write("Dockerfile", "FROM nginx:1.29-alpine\nRUN echo built >/version\n");

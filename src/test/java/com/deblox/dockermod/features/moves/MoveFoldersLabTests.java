@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The folders and files of a host move with their containers, and never replace other
  * files. At the path {@link #OWN}, the third host has other contents than the first two.
  */
+@Tag("release-variants")
 class MoveFoldersLabTests extends LabTests {
 
 	private static final Path OWN = lab.folder().resolve("own");
@@ -77,7 +78,6 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void dataBehindALinkComeAlong() throws IOException {
 		Path shop = MoveLab.project(OWN, "shop", """
 				services:
@@ -96,7 +96,6 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void fullDiskLosesNothingAndIsNamed() throws IOException {
 		Path data = Files.createDirectory(OWN.resolve("data"));
 		Files.write(Files.createDirectory(THIRD.resolve("data")).resolve("large"), new byte[3 << 20]);
@@ -122,7 +121,6 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void dataOfAnotherProjectInTheFolderStayWhileItWrites() throws IOException {
 		String service = "services: {app: {image: busybox, command: [sh, -c, 'while usleep 20000; do echo >>/data/log; done'], "
 				+ "stop_signal: KILL, healthcheck: {test: 'true', interval: 200ms}, volumes: ['./%s:/data']}}";
@@ -155,7 +153,6 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void folderThatBothHostsShareStays() throws IOException {
 		Path data = runWithFolder();
 		JsonNode order = MoveLab.order("container", "web", "node2");
@@ -168,7 +165,6 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void moveWhenItIsCancelledLeavesNoFilesAtTheTarget() throws IOException {
 		Path data = runWithFolder();
 		Lab.execute(List.of("dd", "if=/dev/urandom", "of=" + data.resolve("large"), "bs=1M", "count=200"));

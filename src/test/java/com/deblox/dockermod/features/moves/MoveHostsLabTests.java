@@ -59,6 +59,7 @@ class MoveHostsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void drainWithMoveEmptiesAHost() throws IOException {
 		Path shop = MoveLab.project(this.folder, "shop", """
 				services:

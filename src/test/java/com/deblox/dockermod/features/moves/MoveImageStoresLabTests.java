@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Compose projects move between the classic image store of {@code node1} and the
  * containerd store of {@code node3}, and compose then finds nothing to change.
  */
+@Tag("release-variants")
 class MoveImageStoresLabTests extends LabTests {
 
 	private static final Path NEWEST = Path.of("/var/cache/dockermod-lab/compose/bin/docker-compose");
@@ -67,7 +68,6 @@ class MoveImageStoresLabTests extends LabTests {
 
 	/** The containerd store does not pull the layer of busybox, which it has unpacked. */
 	@Test
-	@Tag("release-variants")
 	void projectWhenItsHostCannotSendTheImageGetsItFromTheRegistry() throws IOException {
 		build(PULLED);
 		MoveLab.onDaemon("node1", "push", PULLED);

@@ -200,6 +200,7 @@ class MoveLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void volumeMovesWithItsLabels() {
 		List<String> files = oddVolume("node2");
 		Dockermod move = Dockermod.run(node1, "move", "--volume", "files", "node3");

@@ -47,6 +47,7 @@ class NameServerLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void onlyHostOfANetworkLosesNoLookupWhileItsNodeDiesAndReturns() throws IOException {
 		startSite();
 		await(60).alias("a host without the network").until(() -> onHost("node2", "ss -Hulpn sport 5753").isBlank());

@@ -45,6 +45,7 @@ class OneNightLabTests extends LabTests {
 
 	/** Needs no compose, so it also runs on a kernel without Landlock. */
 	@Test
+	@Tag("release-variants")
 	void volumeOfARunningContainerComesBackWithTheCluster() {
 		MoveLab.onDaemon("node2", "run -d --name writer --stop-signal KILL -v notes:/d busybox sleep 100000");
 		MoveLab.onDaemon("node2", "exec writer sh -c", "echo monday >/d/file");
@@ -102,7 +103,7 @@ class OneNightLabTests extends LabTests {
 			assertThat(deploy(ping)).doesNotContain("next run gets");
 			MoveLab.project(this.folder, "ping", job + ", user: '1000'}");
 			assertThat(deploy(ping)).containsPattern("job +next run .* user\n");
-			assertThat(dockermod("history -p ping")).contains("job: user");
+			assertThat(dockermod("history -p ping --format {{.Changes}}")).contains("job: user");
 			dockermod("run -p cron -d job touch /s/monday");
 			await(60).untilAsserted(() -> assertThat(dockermod("status -p cron")).contains("succeeded"));
 			await(60).until(() -> node1.listedIds().isEmpty());

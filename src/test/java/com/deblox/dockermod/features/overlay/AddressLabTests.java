@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The containers of spread networks keep their addresses, which never count as fixed.
  */
+@Tag("release-variants")
 class AddressLabTests extends LabTests {
 
 	private final DeployLab shop;
@@ -135,7 +136,6 @@ class AddressLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void smallShareServesManyRunsAndAFixedAddressAndNamesTheRemedyWhenItIsFull() throws IOException {
 		docker("network create --label " + LABEL + " --subnet 10.52.0.0/24 --aux-address printer=10.52.0.13 net");
 		String options = " --network net -e constraint:node==node1 --stop-signal KILL ";
@@ -164,7 +164,6 @@ class AddressLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void hostGatewayKeepsAServiceAtHomeAndAReplicaThatRunsElsewhereGetsAWarning() throws IOException {
 		String file = """
 				services:
@@ -194,7 +193,6 @@ class AddressLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void runningProjectWithHighFixedAddressesGetsTheLabelOrIsRefusedBeforeItStops() throws IOException {
 		// node2 and node3 would choose the shares of these two addresses first
 		String file = """

@@ -77,6 +77,7 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void namesOfAHostThatIsCutOffGoAndComeBackRight() {
 		breaks("cut", "node3");
 		await(30).until(() -> resolve("node1", "on-node1", "web").size() == 2

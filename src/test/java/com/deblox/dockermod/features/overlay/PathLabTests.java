@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A spread project, while the path between its hosts is blocked, too narrow, or slow.
  */
+@Tag("release-outages")
 class PathLabTests extends LabTests {
 
 	private static final String BLOCK = " INPUT -p udp --dport 5702:5703 -j DROP";
@@ -79,7 +80,6 @@ class PathLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void forwardChainThatDropsIsAProblemWhoseRemedyWorks() throws IOException {
 		write("1", 3,
 				"client: {image: busybox, command: sleep 1000, stop_signal: KILL, environment: ['constraint:node==node3']}",
@@ -103,7 +103,6 @@ class PathLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void drainAndFailoverAvoidAHostWithoutAPath() throws IOException {
 		write("1", 3, "", "");
 		this.shop.deploy();
@@ -130,7 +129,6 @@ class PathLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void smallerMtuIsAProblemWhoseRemedyLetsLargeAnswersPass() throws IOException {
 		String client = "client: {image: busybox, command: sleep 1000, stop_signal: KILL, environment: ['constraint:node==node3']}";
 		write("1", 3, client, "");
@@ -153,7 +151,6 @@ class PathLabTests extends LabTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "iptables -F", "nft flush ruleset" })
-	@Tag("release-outages")
 	void lostRulesOfDockerAreAProblemUntilItRestarts(String flush) throws IOException {
 		write("1", 3, "", "");
 		this.shop.deploy();
@@ -175,7 +172,6 @@ class PathLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void slowHostWithAHangingNameServerKeepsItsPath() throws IOException {
 		write("1", 3, "", "");
 		this.shop.deploy();

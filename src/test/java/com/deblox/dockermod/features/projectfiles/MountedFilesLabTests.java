@@ -119,6 +119,7 @@ class MountedFilesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void filesOfAUserReachEachHostOfAProjectThatSpansThem() {
 		this.user = Person.of(node1, this.folder, "ann", "user");
 		String services = SPREAD

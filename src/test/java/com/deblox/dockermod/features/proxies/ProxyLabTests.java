@@ -229,8 +229,9 @@ class ProxyLabTests extends LabTests {
 		assertThat(pagesOfProxies()).as("after a deploy").containsExactly("two", "two");
 		moveBy("filler3", () -> this.shop.run("update", "--keep-image", "--env", "V=three", "shop-app-1"));
 		assertThat(pagesOfProxies()).as("after an update").containsExactly("three", "three");
-		moveBy("filler2", () -> this.shop.run("backups", "create", "shop", "--stop", "-o",
-				this.shop.folder().resolveSibling("shop.tar").toString()));
+		// the balancer mounts the programs of this machine, which can be many gigabytes
+		moveBy("filler2", () -> this.shop.run("backups", "create", "shop", "--stop", "--leave=/usr", "--leave=/lib",
+				"--leave=/lib64", "-o", this.shop.folder().resolveSibling("shop.tar").toString()));
 		assertThat(pagesOfProxies()).as("after a backup").containsExactly("three", "three");
 		moveBy("filler1", () -> docker("restart shop-app-1"));
 		await(60).untilAsserted(() -> {

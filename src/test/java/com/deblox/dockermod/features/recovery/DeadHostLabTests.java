@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A host dies, its projects come back, and then the host does. */
+@Tag("release-outages")
 class DeadHostLabTests extends AbstractDeadHostLabTests {
 
 	@Test
@@ -80,7 +81,6 @@ class DeadHostLabTests extends AbstractDeadHostLabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void nothingStartsWithoutItsDataUntilThatIsGivenUpAndWhatNobodyHasReplacedRunsOn() throws IOException {
 		String file = "services: {db: {IDLE, volumes: ['data:/d']}, job: {image: busybox, labels: {dockermod.schedule: '@yearly'}}}\nvolumes: {data: {}}";
 		DeployLab given = deploy(node1, "given", "node3", file);
@@ -123,7 +123,6 @@ class DeadHostLabTests extends AbstractDeadHostLabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void eachKindOfProjectComesBackFromAHostThatWasOnlyCutOff() throws IOException {
 		LabNode ann = new LabNode("node1", node1.uri(), Person.of(node1, this.folder, "ann", "user").token());
 		DeployLab notes = deploy(ann, "notes", "node3",
@@ -166,7 +165,6 @@ class DeadHostLabTests extends AbstractDeadHostLabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void hostThatReturnsWithAnEmptyDiskGetsItsDataBack() throws IOException {
 		DeployLab notes = deploy(node1, "notes", "node3",
 				"services: {db: {IDLE, volumes: ['data:/d']}}\nvolumes: {data: {}}");
@@ -195,7 +193,6 @@ class DeadHostLabTests extends AbstractDeadHostLabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void newerCopyRunsOnWhenBothOfItsHostsReturn() throws IOException {
 		DeployLab notes = deploy(node1, "notes", "node3",
 				"services: {db: {IDLE, volumes: ['data:/d']}}\nvolumes: {data: {}}");

@@ -25,6 +25,7 @@ class HourlyRecoveryLabTests extends AbstractDeadHostLabTests {
 			""";
 
 	@Test
+	@Tag("release-outages")
 	void databaseIsOfTheHourAndTheRestOfTheNightAfterTheDeathOfTheirHost() throws IOException {
 		MoveLab.onDaemon("node3", "load --quiet --input", lab.standIns("postgres"));
 		deploy(node1, "ledger", "node3", """

@@ -75,6 +75,7 @@ class ProjectUpdateLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void updateThatBreaksAContainerInItsNamespaceBringsBothBack() throws IOException {
 		up("""
 				services:

@@ -135,6 +135,7 @@ class UpdateLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void containerThatUsesTheNetworkOfAnUpdatedOneFollows() {
 		run("-v", "/data");
 		docker("node1", "run", "-d", "--name", "side", "--network", "container:web", "--stop-signal", "KILL", "busybox",

@@ -103,6 +103,7 @@ class ClusterApiLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void generatedClientWorks() {
 		Docker day = GeneratedClient.run(node1.send("GET", "/openapi").response().body(), DAY, node1.uri(),
 				lab.token());

@@ -9,6 +9,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class TestcontainersLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void testcontainersWhenOnOtherMachineUsesAddressOfNode() {
 		day("node3", List.of("env", "TESTCONTAINERS_HOST_OVERRIDE=" + node3.address()));
 	}

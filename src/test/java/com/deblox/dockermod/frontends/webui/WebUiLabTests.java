@@ -31,8 +31,14 @@ class WebUiLabTests extends LabTests {
 		run("list");
 	}
 
+	@Test
+	void pageGuardsItsSessionAndKeepsToEachRole() {
+		run("safety");
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "compose", "safety", "failures" })
+	@ValueSource(strings = { "compose", "failures" })
+	@Tag("release-variants")
 	void pageKeepsItsPromises(String file) {
 		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
 		run(file);

@@ -9,6 +9,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class ObjectionsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void dangerThatTheProjectHasAlreadyIsAProblemUntilSomebodyAcceptsIt() throws IOException {
 		this.shop.write(".env", "PW=first\n");
 		this.shop.write("compose.yaml", FILE.formatted("${PW}", 1));

@@ -10,6 +10,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class UndeliveredFilesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void trackedFileInAWritableFolderArrivesByEachRemedyAndCostsNoData() throws IOException {
 		shop().write("public/.gitkeep", "");
 		assertThat(commit("compose.yaml", FILE.formatted("'./public:/public'")).status()).isZero();

@@ -86,6 +86,7 @@ class DeployFolderLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void failedDeploysBringTheFilesBackAndKeepEachText() throws IOException {
 		DeployLab shop = shop("host", "volumes: ['./site.conf:/conf/site:ro', './certs:/certs:ro']");
 		shop.write("site.conf", "good");

@@ -68,6 +68,7 @@ class SnapshotLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void filesOfACheckoutOutlastARollbackAMoveAndARestore() throws IOException {
 		DeployLab shop = shop("laptop", "");
 		Path logo = shop.folder().resolve("site/logo.png");
@@ -100,6 +101,7 @@ class SnapshotLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void folderOfTheHostGetsTheFilesOfACheckoutAndLosesNone() throws IOException {
 		DeployLab host = shop("host", "");
 		host.deploy();

@@ -151,6 +151,7 @@ class OneOffLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void runWithoutAContainerHasTheDeployedVersion() throws IOException {
 		deployTask("one");
 		assertThat(DeployLab.names()).containsExactly("shop-web-1");
@@ -252,6 +253,7 @@ class OneOffLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void composeUpThatWouldLoseASecretLeavesTheProjectRunning() throws IOException {
 		deploy("node1", """
 				  proxy:
@@ -277,6 +279,7 @@ class OneOffLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void composeUpWithoutTheOptionsOfTheDeployIsRefused() throws IOException {
 		DeployLab shop = shop();
 		shop.write("compose.yaml", "services:\n  web:\n    WEB\n    environment: {V: '${BUCKET}'}");

@@ -60,6 +60,7 @@ class ChangesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void deployWaitsForABackupThatHasStoppedTheDatabase() throws Exception {
 		checkout("host", node1, "1").deploy();
 		DeployLab.docker("exec", "shop-db-1", "dd", "if=/dev/urandom", "of=/data/large", "bs=1M", "count=80");

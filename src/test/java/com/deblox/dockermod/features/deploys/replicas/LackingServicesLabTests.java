@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The host node3 has the defaults of a new installation, and so no live-restore. */
+@Tag("release-outages")
 class LackingServicesLabTests extends LabTests {
 
 	private DeployLab shop;
@@ -61,7 +62,6 @@ class LackingServicesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-outages")
 	void serviceThatEndsByItselfIsAProblemAlsoAfterARestartOfAllNodes() {
 		DeployLab.docker("stop", "shop-stopped-1");
 		DeployLab.docker("exec", "-d", "shop-worker-1", "touch", "/done");

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A deploy waits for the application. An interval of an hour shows that it does not wait
  * for Docker's usual check.
  */
+@Tag("release-variants")
 class EarlyChecksLabTests extends LabTests {
 
 	private static final String FILE = """
@@ -78,7 +79,6 @@ class EarlyChecksLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void containerWithoutEarlyChecksStaysAndOutlastsAVersionThatPassesOnlyOnce() throws IOException {
 		build("--interval=5s --retries=1");
 		composeUp();
@@ -119,7 +119,6 @@ class EarlyChecksLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void firstStartOnEmptyStorageGetsNoCheckBeforeComposeWould() throws IOException {
 		this.shop.write("compose.yaml",
 				"""
