@@ -13,10 +13,12 @@ begin_linters() {
   need_linux 'The linters'
   has shellcheck || ! can_install || install_packages shellcheck
   begin 'Error Prone and null checks' at_low_priority check_java
-  begin 'format, Checkstyle, shellcheck, and the web UI' at_low_priority check_others
+  begin 'format and Checkstyle' at_low_priority quietly checkstyle maven spring-javaformat:validate checkstyle:check
+  begin shellcheck at_low_priority check_scripts
+  begin 'types and tests of the web UI' check_page
 }
 
-# The linters never wait, so they can use the time that the tests and the build leave.
+# Uses the time that the tests and the build leave. That can be none for minutes, so the command must have no timeout.
 at_low_priority() {
   local phase=$BASHPID
   renice 19 -p "$phase" >/dev/null
@@ -35,18 +37,12 @@ check_java() {
   echo "$rules" >target/lint/rules
 }
 
-check_others() {
-  quietly checkstyle maven spring-javaformat:validate checkstyle:check
-  check_scripts
-  check_page
-}
-
 check_scripts() {
   local scripts
   has shellcheck || { skip 'the check of the scripts' shellcheck && return; }
   mapfile -t scripts < <(find script -type f \( -name '*.sh' -o ! -name '*.*' \))
-  shellcheck -x "${scripts[@]}" src/main/dist/{aot-cache,guard,name-server} src/main/deb/dockermod src/main/deb/control/{postinst,prerm,postrm} \
-    src/main/resources/{databases,install}/*.sh src/test/resources/fake-restic.sh \
+  quietly shellcheck shellcheck -x "${scripts[@]}" src/main/dist/{aot-cache,guard,name-server} src/main/deb/dockermod \
+    src/main/deb/control/{postinst,prerm,postrm} src/main/resources/{databases,install}/*.sh src/test/resources/fake-restic.sh \
     src/main/resources/{command-cache,completion,copy,git,restore-edits}.sh src/test/resources/{docs,emulator}/*.sh src/test/resources/clients/docker/*.sh .ci/run
 }
 

@@ -57,6 +57,7 @@ end_run() {
   if (($1 == 0)); then
     say "Passed in $SECONDS s."
   elif (($1 != 2)); then
+    [[ ! -e $RESULTS/failed-commands ]] || cat "$RESULTS/failed-commands"
     print_all_failures
     find "$RESULTS/.running" -type f | sed 's|.*/|Failed or interrupted: |'
     say "FAILED after $SECONDS s. The logs are in ${RESULTS#"$CLONE"/}."
@@ -117,9 +118,12 @@ finish() {
   return $status
 }
 
-# quietly LOG COMMAND... prints the output of a command only if it fails.
+# quietly LOG COMMAND... prints the output of a command only if it fails. The end of the run repeats its last lines.
 quietly() {
   local log=$RESULTS/$1.log
   shift
-  "$@" >"$log" 2>&1 </dev/null || { cat "$log" && return 1; }
+  "$@" >"$log" 2>&1 </dev/null && return
+  cat "$log"
+  print_end "$log" 20 >>"$RESULTS/failed-commands"
+  return 1
 }

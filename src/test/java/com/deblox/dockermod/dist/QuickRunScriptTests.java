@@ -74,6 +74,18 @@ class QuickRunScriptTests {
 	}
 
 	@Test
+	void runWhenACommandHasFailedEndsWithItsLastLinesAndItsPhase() throws Exception {
+		assertThat(run("""
+				linter() { echo 'a finding'; false; }
+				whole() { begin Checkstyle quietly checkstyle linter; begin tests true; finish; }
+				set +e
+				(set -e; run whole)
+				echo "status $?"
+				""")).containsPattern(
+				"(?s)Phases.*checkstyle.log\na finding\nFailed or interrupted: Checkstyle\nFAILED.*status 1");
+	}
+
+	@Test
 	void runEndsWithTheNumberOfTestsThatItHasLeft() throws Exception {
 		assertThat(
 				run("""
