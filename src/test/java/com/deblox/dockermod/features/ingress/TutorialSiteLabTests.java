@@ -61,7 +61,7 @@ class TutorialSiteLabTests extends AbstractIngressLabTests {
 
 	private Page.Fence fenceWith(String text) {
 		return Stream.concat(this.page.commands("servers").stream(), this.page.fences().stream())
-			.filter((fence) -> String.join("\n", fence.text()).contains(text))
+			.filter((fence) -> fence.content().contains(text))
 			.findFirst()
 			.orElseThrow();
 	}

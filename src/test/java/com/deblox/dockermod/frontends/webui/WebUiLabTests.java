@@ -37,26 +37,12 @@ class WebUiLabTests extends LabTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "compose", "failures" })
+	@ValueSource(strings = { "compose", "failures", "people", "history", "streams", "create", "objects", "everyone",
+			"updates", "moves", "crowd", "balancer", "privacy", "as-written", "access", "switch", "services",
+			"restores", "remedies", "registry" })
 	@Tag("release-variants")
 	void pageKeepsItsPromises(String file) {
-		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
-		run(file);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "people", "history", "streams", "create", "objects", "everyone", "updates", "moves",
-			"crowd", "balancer", "privacy", "as-written", "access", "switch" })
-	@Tag("release-variants")
-	void pageKeepsItsFurtherPromises(String file) {
-		run(file);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "services", "restores", "remedies", "registry" })
-	@Tag("release-variants")
-	void pageOffersEachNextStep(String file) {
-		assumeTrue(List.of("remedies", "registry").contains(file) || Lab.hasLandlock());
+		assumeTrue(!List.of("compose", "services", "restores").contains(file) || Lab.hasLandlock());
 		run(file);
 	}
 
