@@ -98,12 +98,6 @@ prepare_machine() {
   debian_base >/dev/null
 }
 
-# UpgradeLabTests starts from that release. It skips itself if the history lacks the commit, which is status 3.
-prepare_machine_and_release() {
-  prepare_machine
-  at_low_priority script/build-commit "$(<src/test/resources/released/latest)" >/dev/null || (($? == 3))
-}
-
 # test_in_lab LAB CLASSES OPTION... REPORT names the reports, if the name of the lab does not. TRIES=1 forbids the second try.
 test_in_lab() {
   local -x DOCKERMOD_LAB=$1
@@ -132,7 +126,7 @@ try_in_lab() {
   shift 2
   quietly "$report-up" script/cluster up --renew
   script/cluster registry
-  # The upgrade comes first: it uses every feature, so it finds most faults early.
+  # The order is fixed, so that a run can be repeated.
   surefire "$report" -Dsurefire.runOrder=reversealphabetical -Dtest="$classes" "$@" || { keep_lab_logs "$report"; return 1; }
 }
 

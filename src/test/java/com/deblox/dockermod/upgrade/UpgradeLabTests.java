@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.List;
 
 import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of the latest release keeps all its features and data during an upgrade. */
+@Tag("release-upgrade")
 class UpgradeLabTests extends AbstractFeatureUpgradeLabTests {
 
 	@Test
