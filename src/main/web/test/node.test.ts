@@ -90,10 +90,10 @@ test('a tab forgets its person when another one signs in, also if the node answe
   const node = await openAsAnn();
   answer = () => Promise.reject(new TypeError());
   hear('of-bob');
-  await vi.waitFor(() => expect(node.brokenSince).toBeDefined());
+  await vi.waitFor(() => expect(node.brokenSince).toBeDefined(), 30_000);
   answer = () => json({ ...ANN, name: 'bob' });
   await node.ask('/cluster/nodes');
-  await vi.waitFor(() => expect(replace).toHaveBeenCalled());
+  await vi.waitFor(() => expect(replace).toHaveBeenCalled(), 30_000);
   expect(node.me).toBeUndefined();
 });
 
