@@ -207,7 +207,8 @@ class SmallDiskLabTests extends LabTests {
 		fill(disk, "0");
 		String inspect = "inspect -f {{.State.Status}}/{{.State.StartedAt}} shop-db-1";
 		String started = MoveLab.onDaemon(host, inspect);
-		assertThat(backUp().toString()).contains("might not start again on this full disk");
+		assertThat(backUp().toString()).as(() -> bash("stat -f $0", disk))
+			.contains("might not start again on this full disk");
 		// PostgreSQL opens no new session without a free block
 		assertThat(MoveLab.onDaemon(host, inspect)).startsWith("running").isEqualTo(started);
 		// a database leaves the blocks that ext4 keeps for root, and a log does not
