@@ -109,7 +109,7 @@ record NodeImage(Lab lab, Path folder) {
 			.orElseThrow();
 		// the lab's base has the packages already, and the hosts reach no mirror
 		Files.writeString(of("extended").resolve("Dockerfile"),
-				String.join("\n", extension.text()).replaceFirst("apt-get update .* chown", "chown"));
+				extension.content().replaceFirst("apt-get update .* chown", "chown"));
 		run("DOCKER_BUILDKIT=0", name, of("extended"), "docker build -t " + TAG + " .");
 		Files.writeString(own.resolve("compose.override.yaml"), """
 				services:

@@ -87,11 +87,7 @@ class TrialLabTests extends LabTests {
 	}
 
 	private static List<String> fences(String page, String place) {
-		return Page.read(Path.of(page))
-			.commands(place)
-			.stream()
-			.map((fence) -> String.join("\n", fence.text()))
-			.toList();
+		return Page.read(Path.of(page)).commands(place).stream().map(Page.Fence::content).toList();
 	}
 
 	private static String asUser(String commands) {
